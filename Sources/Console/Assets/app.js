@@ -22,7 +22,7 @@ import { changed, isWritable, LISTS, onlyBroadcasts, reset, state, watch } from 
 import { settleCarried } from './lib/theme.js';
 import { fragment, guardNumberFields } from './lib/typed.js';
 import { holdsRoute, mayLeave } from './lib/unsaved.js';
-import { afterSending, describeLosses, hasWaitingReplies } from './state/unsent.js';
+import { afterSending, describeLosses, isSending } from './state/unsent.js';
 import { resumeWriting } from './state/focus.js';
 
 const isPasswordLink = () => /^(welcome|invite)\//i.test(fragment().path);
@@ -118,7 +118,8 @@ async function enter(luggage) {
     changed();
 }
 
-function unpack({ talks, project = state.project, actions = [], losses = [], lastMiss }) {
+function unpack({ talks, project = state.project, actions = [], losses = [], lastMiss, unread }) {
+    if (unread) state.seen.adoptUnread(unread);
     // A reply target may have run out between the two nodes.
     if (lastMiss < state.missesAfter) state.missesAfter = lastMiss;
     resumeActions(actions);
@@ -158,7 +159,7 @@ function leave(message, mustEnrol = false) {
 async function signOut() {
     if (!await mayLeave()) return;
     try {
-        if (!isWritable() && hasWaitingReplies()) throw new Problem(0, { code: 'earlierReply' });
+        if (!isWritable() && isSending()) throw new Problem(0, { code: 'earlierReply' });
         await afterSending();
     } catch (problem) {
         if (state.me) alertOf(problem, t('signin.notSignedOut'));

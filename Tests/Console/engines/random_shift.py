@@ -1,7 +1,8 @@
 """An agent who is interrupted in the middle of every text, and types on without looking.
 
-The agent remembers the mode and the privacy that they chose in each session, and never reads them
-from the page. The seed fixes the steps, but not their timing.
+They type without clicking into the composer first, click while messages arrive, and act on sessions
+with unsent text. They remember the mode and the privacy that they chose in each session, and never
+read them from the page. The seed fixes the steps, but not their timing.
 """
 
 import collections
@@ -22,7 +23,12 @@ ROUND = 50
 COMPOSER = ".composer > form:not([hidden]) .box > :is(rich-text, textarea)"
 FIELDS = {"search": ".finding input", "profile": "#profile-order", "dialog": "dialog textarea"}
 RETRY = ".pending:is(.lost, .refused) button:first-of-type, .unsaved button:first-of-type"
-# Counts the keys that no field got, notes the node in use, and makes requests slow on demand.
+# After these interruptions, the composer must get the next keys without a click into it.
+CLICKS = {"view_photo", "click_message", "complete_too_late", "act_on_draft", "visit_other"}
+# A manager's reply, which only changes the order of the list.
+FILLER = "1234"
+ACTIONS = ["Complete", "Unassign", "Snooze", "Transfer"]
+# Counts the keys that no field got, notes the node in use, and delays or holds requests on demand.
 INSTRUMENT = """() => {
     if (window.shift) return false;
     window.shift = { dropped: 0, delay: 0, requests: 0 };
@@ -41,6 +47,9 @@ INSTRUMENT = """() => {
         shift.requests += 1;
         try {
             await wait();
+            if (shift.holds && String(values[0]).endsWith('/complete')) {
+                await new Promise((done) => { shift.letGo = done; });
+            }
             return await request(...values);
         } finally {
             await wait();
@@ -54,8 +63,6 @@ NODE_IN_USE = """() => !window.isLeaving && document.querySelector('.message.the
     && document.querySelector('.head .main:enabled') && (window.shift?.node ?? location.origin)"""
 HAS_TICKET = """() => performance.getEntriesByType('resource')
     .some(({ name }) => name.endsWith('/me/move'))"""
-# The viewer opens after its import, which is no request that `wait_idle` counts.
-IMPORTS_DONE = "async () => (await import('/assets/lib/modules.js')).queued(() => true)"
 PAUSE = """() => {
     const now = performance.now.bind(performance);
     performance.now = () => now() + 3000;
@@ -97,9 +104,12 @@ class Shift:
         steps = [
             (self.dice.choice(["team note", "private note"]), each)
             for each in [self.fail_over, self.reload, *risky]]
+        clicks = [self.complete_too_late, self.act_on_draft, self.visit_other, self.type_on_button]
+        steps += [(self.dice.choice(["reply", "team note"]), each) for each in clicks]
+        steps.append(("dialog", self.escape))
         common = [
             self.customer_writes, self.transfer_away, self.transfer_away_and_back, self.click_tag,
-            self.visit_other, self.slow_down, self.go_on, *risky]
+            self.slow_down, self.go_on, *clicks, *risky]
         rest = max(0, count - len(steps))
         others = [*common, self.reload, self.fail_over, *common * rest][:rest]
         steps += zip((KINDS * rest)[:rest], self.dice.sample(others, rest), strict=True)
@@ -146,13 +156,30 @@ class Shift:
         }""")
 
     def open(self, user):
-        # The rows change their order at any moment, so the agent uses the keyboard.
+        # Without this key, Enter would belong to a text that no field got.
+        self.tab.press("Control")
         self.tab.wait("""(id) => {
             const row = document.querySelector(`a.session[data-id="${id}"]`);
             row?.focus();
             return document.activeElement === row;
         }""", self.sessions[user])
         self.tab.press("Enter")
+        self.tab.expect(".head h1", [f"C{user}"])
+        self.user, self.is_in_composer = user, True
+
+    def open_while_rows_move(self, user):
+        """Aims at a row, and clicks after a change that would have moved it."""
+        self.wait_idle()
+        row = f'a.session[data-id="{self.sessions[user]}"]'
+        point = self.tab.point_at(row)
+        # A waiting customer's row moves with an answer, and any other with a new message.
+        if self.has(f"{row} .waits"):
+            self.admin.post(f"/api/v1/sessions/{self.sessions[user]}/reply", {"text": FILLER})
+            self.tab.expect(f"{row} .waits", [])
+        else:
+            self.send_as(user)
+            self.tab.expect(f"{row} .waits", ["SPAN"], of="tagName")
+        self.tab.click_at(point)
         self.tab.expect(".head h1", [f"C{user}"])
         self.user, self.is_in_composer = user, True
 
@@ -167,15 +194,12 @@ class Shift:
         # Only the composer's drafts are meant to outlast the page.
         if kind in FIELDS and page != self.pages:
             markers = []
-        markers += self.type_marker(kind)
+        rest = self.type_marker(kind)
+        if kind not in FIELDS and interrupt.__name__ in CLICKS:
+            assert rest, f"the keys after {interrupt.__name__} reached no field"
+        markers += rest
         self.tab.press("Control+Enter")
         self.take_back()
-        if interrupt == self.view_photo and kind != "dialog":
-            # The photo had the focus, so a space or Enter may have opened it again.
-            self.tab.evaluate(IMPORTS_DONE)
-            self.wait_idle()
-            if self.has("dialog"):
-                self.tab.press("Escape")
         if kind not in FIELDS:
             self.record.required.update(markers)
             self.wait_for_text(
@@ -190,8 +214,7 @@ class Shift:
             self.tab.press("Alt+s")
         elif kind in FIELDS:
             if kind == "dialog":
-                self.tab.press("Alt+t")
-                self.click("dialog .choice", "Wei")
+                self.open_transfer()
             self.click(FIELDS[kind])
             self.tab.press("Control+a", "Backspace")
         elif is_note != (user in self.in_note) or not self.is_in_composer:
@@ -205,6 +228,14 @@ class Shift:
             self.click(".composer [type=checkbox]")
             self.private ^= {user}
         self.is_in_composer = kind not in FIELDS
+
+    def open_transfer(self):
+        self.wait_idle()
+        self.tab.press("Alt+t")
+        self.tab.expect("dialog", [True], of="open")
+        if self.has("dialog .unsent"):
+            self.click("dialog footer button", "Continue without it")
+        self.click("dialog .choice", "Wei")
 
     def type_marker(self, kind):
         """Returns the marker in a list, which is empty if no field had the focus."""
@@ -279,11 +310,11 @@ class Shift:
             for item in self.tab.evaluate("""async (id) => (await (await fetch(
                     `/api/v1/sessions/${id}/history?limit=200&fresh=1`)).json()).items""", session):
                 kind = {"noted": "private note", "remarked": "team note"}.get(item["kind"])
-                if kind or item["from"] == "agent":
+                if kind or (item["from"] == "agent" and item["text"] != FILLER):
                     arrivals.append((kind or "reply", user, item["text"]))
                 arrivals.append(("dialog", user, item.get("remark", "")))
             for message in self.office.chat(user):
-                if message["from"] == "bot":
+                if message["from"] == "bot" and message["text"] != FILLER:
                     self.record.check_place("reply", user, message["text"])
         self.record.check_arrivals(arrivals)
 
@@ -293,11 +324,64 @@ class Shift:
         """No interruption."""
 
     def customer_writes(self, _kind):
-        self.desk.user = self.dice.choice(list(self.sessions))
-        text = f"Order {next(self.office.numbers)}."
+        self.send_as(self.dice.choice(list(self.sessions)))
+
+    def send_as(self, user):
+        self.desk.user, text = user, f"Order {next(self.office.numbers)}."
         self.desk.send(text=text)
-        if self.desk.user == self.user:
+        if user == self.user:
             self.wait_for_text(".log", text)
+        return text
+
+    def complete_too_late(self, kind):
+        """The customer writes just as the agent clicks, so the session stays open."""
+        if kind in FIELDS:
+            return
+        self.send_both_drafts()
+        self.tab.evaluate("() => Object.assign(shift, { holds: true, letGo: null })")
+        self.click(".head .main", "Complete")
+        # A message that has only just been drawn is refused without a request.
+        self.tab.wait("() => Boolean(shift.letGo || document.querySelector('.notice'))")
+        self.send_as(self.user)
+        self.tab.evaluate("() => { shift.holds = false; shift.letGo?.(); }")
+        self.wait_for_text("#notices", "not completed")
+
+    def send_both_drafts(self):
+        modes = ["Alt+r", "Alt+n"]
+        for key in modes if self.user in self.in_note else modes[::-1]:
+            self.tab.press(key)
+            self.send_everything()
+
+    def act_on_draft(self, kind):
+        """Each action must show the half-written text first. The agent thinks better of it."""
+        text = self.value(COMPOSER).strip()
+        if kind in FIELDS or not text:
+            return
+        self.wait_seen()
+        for action in ACTIONS:
+            self.click(".head .actions button", action)
+            self.wait_for_text("dialog .unsent", text)
+            if action == "Transfer" and self.dice.random() < 0.5:
+                self.click("dialog footer .primary")
+                self.tab.wait("() => Boolean(document.querySelector('dialog .choice'))")
+            self.click("dialog footer button", "Cancel")
+
+    def wait_seen(self):
+        """Lets the second pass for which a new message prevents Complete."""
+        self.wait_idle()
+        self.tab.evaluate(PAUSE)
+
+    def type_on_button(self, kind):
+        """Words that are typed while Complete has the focus press nothing."""
+        if kind in FIELDS:
+            return
+        self.wait_seen()
+        self.tab.evaluate("() => document.querySelector('.head .main').focus()")
+        self.tab.type("no more")
+        self.tab.press("Enter")
+        self.wait_idle()
+        assert not self.has("dialog") and self.has(".head .main:focus"), "typing pressed Complete"
+        self.tab.press("Alt+n" if self.user in self.in_note else "Alt+r")
 
     def slow_down(self, _kind):
         """It lasts until the agent next clicks, so the responses arrive during later texts."""
@@ -319,13 +403,13 @@ class Shift:
         self.take_back()
 
     def view_photo(self, kind):
-        if kind != "dialog" and self.has(".thumbnail"):
+        if kind not in FIELDS and self.has(".thumbnail"):
             self.click(".thumbnail")
             self.tab.expect("dialog", [True], of="open")
             self.tab.press("Escape")
 
     def click_message(self, kind):
-        if kind != "dialog":
+        if kind not in FIELDS:
             self.click(".message .when")
 
     def click_tag(self, kind):
@@ -334,7 +418,12 @@ class Shift:
 
     def escape(self, kind):
         """Leaves the field by accident, and presses keys that would also work in the list."""
-        if kind not in FIELDS:
+        if kind == "dialog":
+            self.tab.press("Escape")
+            self.open_transfer()
+            self.click(FIELDS[kind])
+            self.tab.press("Control+End")
+        elif kind not in FIELDS:
             for key in ("End", "Home"):
                 self.tab.press("Escape", key, "Enter")
                 self.tab.expect(".head h1", [f"C{self.user}"])
@@ -346,8 +435,12 @@ class Shift:
 
     def visit_other(self, kind):
         if kind not in FIELDS:
-            user = self.user
-            self.open(self.dice.choice([each for each in self.sessions if each != user]))
+            user, text = self.user, self.value(COMPOSER).strip()
+            others = [each for each in self.sessions if each != user]
+            self.open_while_rows_move(self.dice.choice(others))
+            if text:
+                self.tab.expect(f'a.session[data-id="{self.sessions[user]}"] .draft', ["I"],
+                                of="tagName")
             self.open(user)
 
     def wait_for_node(self, is_wanted):

@@ -63,9 +63,22 @@ class Tab:
 
     def click(self, selector, text=""):
         """Waits for an element that contains `text`, and clicks it."""
+        self.click_at(self.wait(CENTRE, selector, text))
+
+    def click_at(self, point):
         self._perform("pointer", [
-            {"type": "pointerMove", **self.wait(CENTRE, selector, text)},
+            {"type": "pointerMove", **point},
             {"type": "pointerDown", "button": 0}, {"type": "pointerUp", "button": 0}])
+
+    def point_at(self, selector):
+        """Moves the pointer onto an element, and returns the place."""
+        point = self.wait(CENTRE, selector, "")
+        for each in ({**point, "x": point["x"] - 1}, point):
+            self._move(each)
+        return point
+
+    def _move(self, point):
+        self._perform("pointer", [{"type": "pointerMove", **point}])
 
     def type(self, text):
         """Presses a key for each character."""
@@ -118,8 +131,11 @@ class ChromiumTab(Tab):
     def evaluate(self, function, *arguments):
         return self.page.evaluate(f"(values) => ({function})(...values)", list(arguments))
 
-    def click(self, selector, text=""):
-        self.page.mouse.click(**self.wait(CENTRE, selector, text))
+    def click_at(self, point):
+        self.page.mouse.click(**point)
+
+    def _move(self, point):
+        self.page.mouse.move(**point)
 
     def type(self, text):
         self.page.keyboard.type(text)

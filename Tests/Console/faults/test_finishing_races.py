@@ -31,10 +31,15 @@ def test_writing_more_during_an_upload_cancels_complete(office):
             send(page, "PS it")
             expect(notices(page, "still being uploaded")).to_be_visible()
         page.keyboard.press("Alt+e")
-        if not is_typed_first:
+        if is_typed_first:
+            expect(page.get_by_role("dialog")).to_contain_text("PS it")
+            page.keyboard.press("Escape")
+            let_go()
+            expect(page.locator(".attached li")).to_have_count(0)
+        else:
             page.keyboard.type("PS it")
-        let_go()
-        expect(notices(page, "not completed")).to_contain_text("written more to First One")
+            let_go()
+            expect(notices(page, "not completed")).to_contain_text("written more to First One")
         page.keyboard.type(" is 12\n")
         assert desk.wait_received(2) == ["Your invoice", "PS it is 12"]
         page.keyboard.press("Alt+e")

@@ -90,7 +90,7 @@ def test_nothing_is_lost_in_a_rolling_restart(new_office):
         office.cluster[1].start()
     office.cluster[1].wait_ready()
     typed = type_through_a_stop(page, office.cluster[1])
-    page.get_by_role("button", name="Save").click()
+    page.get_by_role("button", name="Save", exact=True).click()
     until(page, "the edit arrives", lambda: received(office)[-1] == ("text", typed))
     assert page.url.startswith(office.url)
 

@@ -51,7 +51,7 @@ def test_an_interrupted_note_never_becomes_a_reply(office):
         else:
             page.set_viewport_size({"width": 720, "height": 900})
         page.keyboard.type("a fraud")
-        expected = {"message": "she is ", "save": "a fraud"}.get(cause, "she is a fraud")
+        expected = "a fraud" if cause == "save" else "she is a fraud"
         expect_only_in(page, note_box(page), expected)
 
 
@@ -94,6 +94,7 @@ def test_a_late_response_moves_no_focus_into_the_next_session(office):
     let_go = hold(page, "**/complete")
     with page.expect_request("**/complete"):
         page.keyboard.press("Alt+e")
+        button(page, "Complete anyway").click()
     page.evaluate("window.now += 1001")
     let_go()
     expect_open(page, "Second One")

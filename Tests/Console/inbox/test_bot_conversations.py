@@ -166,8 +166,10 @@ def test_a_reply_takes_over_and_return_to_bot_can_be_undone(office, shop):
 
     reply_box(page).fill("half a sentence")
     button(page, "Return to bot").click()
+    button(page, "Return anyway").click()
     page.locator(".composer").get_by_role("button", name="Undo").click()
     expect(reply_box(page)).to_have_js_property("value", "half a sentence")
+    reply_box(page).fill("")
 
     # A message that arrives meanwhile would be answered by nobody.
     page.clock.install()
@@ -200,7 +202,9 @@ def test_a_handover_while_reading_keeps_the_draft_and_explains_itself(office, sh
     expect(line.locator(".cause")).to_have_text("Handed over by the bot")
     expect(reply_box(page)).to_have_js_property("value", "half a sentence")
     expect(button(page, "Send")).to_be_visible()
+    button(page, "More").click()
     expect(button(page, "Return to bot")).to_be_in_viewport(ratio=1)
+    page.keyboard.press("Escape")
     check_both_themes(page, "bot-handover")
     # Another browser has read nothing, and opens at the handover and not at the bot's dialogue.
     other = office.desk_of("Ana")

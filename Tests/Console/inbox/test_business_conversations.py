@@ -59,7 +59,7 @@ def test_an_obstacle_is_explained_at_once_and_keeps_the_draft(inbox: Inbox) -> N
 
     account.connect(["can_read_messages"])
     expect(notes).to_contain_text("has not allowed the bot to reply")
-    expect(sent.get_by_role("button")).to_have_text(["Reply"])
+    expect(sent.locator("button:not(:has(.icon))")).to_have_text(["Reply"])
     account.disconnect()
     expect(notes).to_contain_text("has disconnected the bot")
     expect(page.get_by_role("button", name="Send", exact=True)).to_be_disabled()

@@ -67,7 +67,7 @@ def test_a_reply_that_is_confirmed_afterwards(inbox):
 def test_a_voice_recording(inbox):
     chat = inbox.open_chat()
     page = chat.page
-    page.get_by_role("button", name="Record a voice message").click()
+    page.get_by_role("button", name="Record a voice message").press("Enter")
     expect(page.get_by_role("timer")).not_to_have_text("0:00")
     # The end of a recording gives the focus back to the composer.
     page.evaluate("addEventListener('compose', () => { window.isRecorded = true; }, { once: 1 })")

@@ -64,7 +64,7 @@ def test_a_reply_that_waits_for_the_limit_says_so(inbox: Inbox) -> None:
     read_session(page, "Northwind")
     group.use_up_limit(50)
     send(page, "One moment")
-    expect(page.locator(".reply-notes")).to_contain_text("Your reply waits")
+    expect(page.locator(".message.ours .aftermath")).to_contain_text("will be sent at about")
     expect(page.get_by_role("button", name="Send", exact=True)).to_be_enabled()
 
 
@@ -158,7 +158,7 @@ def test_a_reply_from_before_an_upgrade_cannot_be_changed(inbox: Inbox) -> None:
     group.write(new_person(inbox), "Hello")
     read_session(page, "Northwind")
     send(page, "Before")
-    buttons = page.locator(".message.ours").get_by_role("button")
+    buttons = page.locator(".message.ours button:not(:has(.icon))")
     expect(buttons).to_have_text(["Reply", "Edit", "Delete"])
     group.upgrade()
     expect(buttons).to_have_text(["Reply"])

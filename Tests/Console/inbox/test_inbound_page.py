@@ -92,6 +92,8 @@ def test_a_quotation_leads_to_the_original(inbox):
     expect(asked).not_to_be_in_viewport()
     quote.click()
     expect(asked).to_be_in_viewport()
+    expect(chat.field).to_be_focused()
+    quote.press("Enter")
     expect(asked).to_be_focused()
 
 

@@ -70,7 +70,7 @@ def test_a_manager_starts_outcomes_and_an_agent_records_corrects_and_voids_one(i
     expect(rows).to_have_count(1)
     assert ana.evaluate(READ_AMOUNTS, AMOUNTS) == [amount for *_, amount in AMOUNTS]
 
-    rows.get_by_role("button", name="Correct").click()
+    rows.get_by_role("button", name="Correct").press("Enter")
     dialog.get_by_label("Amount").fill("199.90")
     ana.keyboard.press("Enter")
     expect(rows).to_contain_text("199.90 EUR")

@@ -106,14 +106,17 @@ def test_completing_moves_on_and_undo_restores_the_session_and_its_draft(inbox):
     reply_box(page).fill("half a thought")
     with prompt_responses(page):
         action(page, "Complete").click()
+        page.get_by_role("button", name="Complete anyway").click()
         expect(page.locator(".head h1")).to_have_text(TOM)
         expect(reply_box(page)).to_be_focused()
     assert owner(inbox, marta) == "completed"
+    expect(toast(page, "Completed")).to_contain_text("It has unsent text")
     undo(page, "Completed")
     expect(page.locator(".head h1")).to_have_text(MARTA)
     expect(reply_box(page)).to_have_js_property("value", "half a thought")
     assert owner(inbox, marta) == "Ana"
 
+    reply_box(page).fill("")
     action(page, "Complete").click()
     toast(page, "Completed").hover()
     inbox.add_agent("Mia", permissions=MANAGER)
@@ -143,6 +146,7 @@ def test_unassigning_can_be_undone_although_a_colleague_is_free(office):
     page.clock.install()
     reply_box(page).fill("half a thought")
     action(page, "Unassign").click()
+    page.get_by_role("button", name="Unassign anyway").click()
     expect(page.locator(".head h1")).to_have_text(TOM)
     undo(page, "Unassigning")
     expect(reply_box(page)).to_have_js_property("value", "half a thought")

@@ -22,6 +22,7 @@ function reloaded(work) {
 const CHOICES = [
     ['chooseMode', 'reply'], ['stepIn'], ['typeReply', plain('Dear')], ['typeNote', 'Rude'],
     ['choosePrivacy', true], ['acceptSuggestion', { id: '7', text: 'Tomorrow' }],
+    ['moveReplyToNote'], ['moveNoteToReply'],
 ];
 const OTHERS = [
     ['discardReply', 'r'], ['settleSuggestion', '7'],
@@ -34,12 +35,13 @@ const OTHERS = [
     ['updateReply', 'a', { state: 'unknown' }], ['markLost'], ['confirmReply', item(), 'ana'],
     ['removeReply', 'a'], ['clearNote'], ['beginNote', { key: 'n', text: 'Hm', isPrivate: false }],
     ['failNote', 'n', false], ['removeNote', 'n'], ['editProfile', 'city', { text: 'Oslo' }],
+    ['setHandover', 'Owes money'],
 ];
 
 test('the examples cover every change', () => {
     const names = [...CHOICES, ...OTHERS].map(([name]) => name);
     assert.deepEqual(Object.keys(changes).filter((name) => !names.includes(name)),
-        ['BLANK', 'applied', 'confirms', 'erase', 'hasContent']);
+        ['BLANK', 'NOTE_LENGTH', 'applied', 'confirms', 'draftsOf', 'erase', 'hasContent']);
 });
 
 test('no change modifies its input', () => {
@@ -103,4 +105,17 @@ test('the caption of a running upload is stored before later text, with its form
     const work = build(
         ['beginUpload', plain('Look')], ['typeReply', { text: 'PS', entities: bold(0) }]);
     assert.deepEqual(reloaded(work).reply, { text: 'Look\nPS', entities: bold(5) });
+});
+
+test('the drafts are what waits for the agent, not what is on its way', () => {
+    const kinds = (work) => changes.draftsOf(work).map(({ kind }) => kind);
+    const note = { key: 'n', text: 'Hm', isPrivate: true };
+    const sending = build(['addFile', { key: 'f', file: { name: 'a.txt' } }],
+        ['beginUpload', plain('Look')], ['addReply', reply('a', 'posting')], ['beginNote', note],
+        ['typeNote', ' \n']);
+    assert.deepEqual(kinds(sending), []);
+    const failed = after(sending, ['endUpload'], ['updateReply', 'a', { state: 'refused' }],
+        ['failNote', 'n', true], ['typeNote', 'Rude'], ['setHandover', 'Owes money']);
+    assert.deepEqual(kinds(failed), ['reply', 'teamNote', 'handover', 'failedReply', 'failedNote']);
+    assert.deepEqual(kinds(reloaded(failed)), kinds(failed).slice(1));
 });

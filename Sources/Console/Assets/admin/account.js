@@ -15,6 +15,7 @@ import { reloadPage } from '../state/move.js';
 import { isLanguageStale } from '../state/preferences.js';
 import { state, watch } from '../state/store.js';
 import { card, pageHead, usesPassword } from './page.js';
+import { personalRepliesCard } from './personalreplies.js';
 import { pushCard } from './pushdevices.js';
 import { readLanguagesCard } from './readlanguages.js';
 import { signInCard } from './security/signins.js';
@@ -29,7 +30,7 @@ const PASSWORD_BYTES = { least: 8, most: 1024 };
 
 /** Fills the page. `section` is `notifications` or `push` to go straight to that card. */
 export async function openAccount(page, section) {
-    const { agent: { name, login }, sso } = state.me;
+    const { agent: { name, login }, sso, maxCannedReplies } = state.me;
     const company = sso ? [(await queued(() => import('../lib/sso.js'))).accountCard(sso)] : [];
     const notifications = notificationCard();
     const languages = readLanguagesCard();
@@ -42,6 +43,7 @@ export async function openAccount(page, section) {
     page.replaceChildren(
         pageHead(t('nav.page.account'), t('account.intro', { name, login })),
         preferenceCard(), languages.node, telegramAccountCard(),
+        ...maxCannedReplies ? [personalRepliesCard(maxCannedReplies)] : [],
         notifications.node, push.node, ...company, ...credentials, signIns.node);
     const draw = () => {
         if (!state.me) return;

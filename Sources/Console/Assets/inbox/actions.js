@@ -18,7 +18,9 @@ import {
     state, talk, workOn,
 } from '../state/store.js';
 import { fragment } from '../lib/typed.js';
-import { afterSending, isUploading, noteComposing } from '../state/unsent.js';
+import { afterSending, isSending } from '../state/unsent.js';
+import { afterRequests, askAboutDrafts, draftsLeftBy, noteUnsent } from './leaving.js';
+import { isMidText } from './straykeys.js';
 import { noteSeen } from './unseen.js';
 import { beginAction, go, offerComposer, openSession, openWhenLoaded } from '../state/focus.js';
 import { preferReply } from '../state/composer/changes.js';
@@ -32,6 +34,8 @@ const OUT_OF_REACH = ['blockedBot', 'deactivated'];
 
 /** After these actions, nobody reads the customer's messages any more. */
 const ENDING = ['complete', 'return-to-bot'];
+/** After these, the agent no longer works on the session. */
+const LEAVING = [...ENDING, 'transfer', 'give-back', 'snooze'];
 
 /**
  * A repeated key cannot end a session that opens by itself for this many milliseconds, which start
@@ -96,6 +100,7 @@ export function actionsFor(session) {
 /** Takes an action, if this agent may. */
 export async function act(session, verb) {
     if (verb === 'record-outcome') return startRecording(session);
+    if (verb === 'mark-unread') return markUnread(session);
     const action = actionsFor(session).find((each) => each.verb === verb);
     if (!action || action.isOff || !isWritable() || busy.has(session.id)) return;
     if (verb === 'reopen' && talk(session.id).reopening) return;
@@ -105,11 +110,16 @@ export async function act(session, verb) {
     if (verb === 'wake') offerComposer();
     busy.add(session.id);
     try {
-        if (verb === 'transfer') await transfer(session, action.name);
-        else if (verb === 'snooze') await snooze(session);
+        // A message that arrives behind a dialog has not been seen.
+        const marks = noteSeen(session);
+        const hasDrafts = LEAVING.includes(verb) && draftsLeftBy(session.id, verb).length > 0;
+        if (hasDrafts && !await askAboutDrafts(session, verb)) return;
+        const checks = { ...marks, afterUnsent: noteUnsent(session) };
+        if (verb === 'transfer') await transfer(session, action.name, checks);
+        else if (verb === 'snooze') await snooze(session, checks);
         else if (verb === 'wake') await wake(session);
-        else if (verb === 'complete' && isMine(session)) await complete(session);
-        else if (DEFERRED.includes(verb)) actLater(session, verb);
+        else if (verb === 'complete' && isMine(session)) await complete(session, checks);
+        else if (DEFERRED.includes(verb)) actLater(session, verb, checks);
         else await take(session, verb);
     } catch (problem) {
         refused(problem, verb, session);
@@ -128,16 +138,17 @@ function warnIfUnseen({ id, customer: { name } }, verb) {
     return true;
 }
 
-/** Waits for the agent's replies and files in a session, and says so if that may take long. */
-function afterOwnMessages({ id, customer: { name } }) {
-    if (isUploading(id)) inform(t('action.awaitingUpload', { name }), { subject: id });
-    return afterSending(id);
+/** Closes the conversation, because an open one counts as read. */
+function markUnread({ id }) {
+    go(`#/${state.route.area}`);
+    state.seen.markUnread(id);
+    changed();
 }
 
-/** The same in a dialog. Returns false if the agent closed the dialog during an upload. */
-export async function isStillWanted(session, dialog) {
-    const isSlow = isUploading(session.id);
-    await afterOwnMessages(session);
+/** Waits for a session's requests in a dialog. Returns false if the agent closed it meanwhile. */
+export async function isStillWanted(session, dialog, wait = afterRequests.bind(null, session)) {
+    const isSlow = isSending(session.id);
+    await wait(dialog);
     return dialog.open || !isSlow;
 }
 
@@ -173,6 +184,10 @@ function refused(problem, verb, session) {
     const { code } = problem;
     const { id, customer: { name } } = session;
     const what = t(`action.failed.${verb}`);
+    if (['stillWriting', 'stoppedWaiting', 'cancelled'].includes(code)) {
+        inform(about(name, what), { detail: problem.title, subject: id });
+        return;
+    }
     // A session that has gone to a colleague may no longer be visible.
     if (!['version_conflict', 'owned', 'not_found', 'customer_wrote'].includes(code)) {
         alertOf(problem, what, name, id);
@@ -226,12 +241,12 @@ async function take(session, verb) {
     if (verb !== 'reopen') tell(t('action.taken', { name }), { subject: session.id });
 }
 
-function transfer(session, title) {
+function transfer(session, title, { afterUnsent }) {
     let shown = session;
     const send = async (fields, dialog) => {
-        if (!await isStillWanted(shown, dialog)) return false;
         // A manager who assigns other sessions stays with the one that they are looking at.
         const moveOn = isMine(shown) && state.route.area !== 'all' && moveOnFrom(shown, dialog);
+        if (!await isStillWanted(shown, dialog, afterUnsent)) return false;
         const result = await carryOut(shown, 'transfer', fields).catch(async (problem) => {
             if (problem.code !== 'version_conflict' || !dialog.open) throw problem;
             // The dialog stays open with its note, and the next attempt is for the new version.
@@ -251,7 +266,8 @@ function transfer(session, title) {
 
 /**
  * Notes the session's place in the list. Returns a function that opens the next one to work on, and
- * returns whether it did. It does not if the agent has typed in the meantime.
+ * returns whether it did. It does not if the agent has typed in the meantime, so call this before
+ * any wait.
  */
 function moveOnFrom(session, dialog) {
     const { route } = state;
@@ -268,7 +284,8 @@ function moveOnFrom(session, dialog) {
             ?? [...ids.slice(at + 1), ...ids.slice(0, at).reverse(), ...open]
                 .find((id) => id !== session.id && open.has(id));
         if (!next) return false;
-        const isPrompt = action.isPrompt();
+        // Even the space that pressed the button may have belonged to a sentence.
+        const isPrompt = action.isPrompt() && !isMidText();
         dialog?.close();
         autoOpened = { id: next, at: performance.now() };
         go(`#/${route.area}/${next}`);
@@ -279,18 +296,19 @@ function moveOnFrom(session, dialog) {
 
 const tooLate = ({ id, customer }, detail) => (
     inform(about(customer.name, t('action.tooLate')), { detail, subject: id }));
-const offerUndo = ({ id }, title, run) => (
-    tell(title, { action: { name: t('common.undo'), run }, subject: id }));
+const offerUndo = ({ id }, title, run) => tell(title, {
+    detail: draftsLeftBy(id).length > 0 && t('unsent.left'),
+    action: { name: t('common.undo'), run }, subject: id,
+});
 
-const snooze = (session) => openWhenLoaded(queued(() => import('./conversation/snooze.js')),
-    (loaded) => askSnooze(session, loaded)).catch(alertNotLoaded);
+const snooze = (session, checks) => openWhenLoaded(queued(() => import('./conversation/snooze.js')),
+    (loaded) => askSnooze(session, loaded, checks)).catch(alertNotLoaded);
 
-function askSnooze(session, { openSnooze }) {
+function askSnooze(session, { openSnooze }, { seen, hasNews, afterUnsent }) {
     const { name } = session.customer;
-    const { seen, hasNews } = noteSeen(session);
     openSnooze(session, async (until, dialog) => {
-        if (!await isStillWanted(session, dialog)) return;
         const moveOn = moveOnFrom(session, dialog);
+        if (!await isStillWanted(session, dialog, afterUnsent)) return;
         const snoozed = await carryOut(session, 'snooze', { until, seen }).catch((problem) => {
             if (!['version_conflict', 'customer_wrote'].includes(problem.code)) throw problem;
             refused(problem, 'snooze', session);
@@ -322,18 +340,11 @@ async function wake(session) {
 }
 
 /** Completes the agent's own session at once, because reopening restores it. */
-async function complete(session) {
+async function complete(session, { seen, hasNews, afterUnsent }) {
     const moveOn = moveOnFrom(session);
     const { name } = session.customer;
-    const { seen, hasNews } = noteSeen(session);
-    const hasComposed = noteComposing(session.id);
-    await afterOwnMessages(session);
+    await afterUnsent();
     if (hasNews()) throw newMessage();
-    if (hasComposed()) {
-        inform(t('action.failed.complete'),
-            { detail: t('action.stillWriting', { name }), subject: session.id });
-        return;
-    }
     const completed = await carryOut(session, 'complete', { seen }) ?? session;
     // Below feature level 5, the cluster ignores `seen`.
     if (completed.state === 'completed' && hasWrittenSince(session, completed)) {
@@ -361,12 +372,12 @@ async function complete(session) {
  * Unassigns a session, returns it to the bot, or completes somebody else's. No request could undo
  * these.
  */
-function actLater(session, verb) {
+function actLater(session, verb, checks) {
     const { id, version, customer: { name } } = session;
     const { area } = state.route;
     const moveOn = moveOnFrom(session);
     // New messages do not change the version, and neither an agent nor the bot would answer them.
-    const { seen, hasNews } = verb === 'give-back' ? {} : noteSeen(session);
+    const { seen, hasNews } = verb === 'give-back' ? {} : checks;
     const isObsolete = () => Boolean(hasNews?.());
     let isKept = false;
     const keep = () => deferred(id)?.undo === undo && Boolean(cancel(id));
@@ -377,16 +388,17 @@ function actLater(session, verb) {
     };
     const fail = (problem) => {
         isKept = true;
+        closeUndo();
         refused(problem, verb, session);
     };
-    // A reply or file that fails during the delay stops the action too.
-    const sent = afterSending(id);
+    // A request that fails during the delay stops the action too, and so does a new note.
+    const sent = checks.afterUnsent();
     sent.catch((problem) => keep() && fail(problem));
-    const send = () => sent.then(async () => {
+    const send = () => sent.then(() => checks.afterUnsent()).then(async () => {
         if (isObsolete()) throw newMessage();
         leaveIfHidden(id, await carryOut(session, verb, { seen }));
     }).catch(fail);
     defer(id, { verb, version, seen, send, undo, isObsolete });
     moveOn();
-    offerUndo(session, t(`action.deferred.${verb}`, { name }), undo);
+    const closeUndo = offerUndo(session, t(`action.deferred.${verb}`, { name }), undo);
 }

@@ -11,7 +11,7 @@ import { compose, go } from '../state/focus.js';
 const IS_APPLE = /Mac|iPhone|iPad/.test(navigator.platform);
 const ACTIONS = {
     c: 'claim', t: 'transfer', b: 'give-back', e: 'complete', o: 'reopen', z: 'snooze', w: 'wake',
-    m: 'record-outcome',
+    m: 'record-outcome', x: 'mark-unread',
 };
 const PUNCTUATION = { Slash: '/', ArrowDown: 'j', ArrowUp: 'k' };
 const FIELDS = 'input, textarea, rich-text, select';

@@ -69,6 +69,7 @@ export function openList() {
         withSelection(() => selection.pick(id, event.shiftKey));
     });
     let frame = null;
+    let tabNames = [];
     /** The open session as it was last seen in the list, to go on from there when it has left. */
     let lastOpen = null;
     /** The start of the open session's first wait since it was opened: { id, since }, or null. */
@@ -103,7 +104,7 @@ export function openList() {
         const loaded = await queued(() => import('./bulk/selection.js')).catch(alertNotLoaded);
         if (!loaded) return;
         if (!selection) {
-            selection = loaded.openSelection(rows.node, select);
+            selection = loaded.openSelection(rows.node, select, rows.order);
             tabs.after(selection.node);
         }
         clearSearch();
@@ -130,7 +131,9 @@ export function openList() {
         if (!state.me || !node.isConnected || !LISTS.includes(area)) return;
         const list = state.lists[area];
         refreshCounts();
-        reconcile(tabs, [...offeredLists().map(tabModel), ...mentionsModel()], tab);
+        // A tab with a row of its own would move the sessions under the pointer.
+        if (!rows.isHeld()) tabNames = [...offeredLists(), ...mentionCount() ? ['mentions'] : []];
+        reconcile(tabs, tabNames.map(tabModel), tab);
         if (select.hidden === manages()) select.hidden = !manages();
         const isSearching = Boolean(search?.draw());
         if (rows.node.hidden !== isSearching) rows.node.hidden = isSearching;
@@ -208,7 +211,10 @@ async function loadMore(area) {
 
 const hasUnreadLateEdit = (each) => isEditedLate(each) && state.seen.get(each.id) !== newsOf(each);
 
+const mentionCount = () => state.me.agent.mentions?.length ?? 0;
+
 function tabModel(name) {
+    if (name === 'mentions') return { key: name, stamp: mentionCount(), count: mentionCount() };
     // Nothing else on the page shows that a customer has edited a completed session.
     const edits = name === 'completed' ? listed(name).filter(hasUnreadLateEdit).length : 0;
     const isHere = name === state.route.area;
@@ -220,11 +226,6 @@ function tabModel(name) {
         : !isArchive && !QUIET.includes(name) && name !== 'undelivered';
     const stamp = `${count} ${isCalling} ${isHere} ${textOf(name)}`;
     return { key: name, stamp, count, isArchive, isCalling, isHere };
-}
-
-function mentionsModel() {
-    const count = state.me.agent.mentions?.length;
-    return count ? [{ key: 'mentions', stamp: count, count }] : [];
 }
 
 function mentionsButton(count) {

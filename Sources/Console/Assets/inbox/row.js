@@ -8,8 +8,9 @@ import { inlineLines } from '../lib/lines.js';
 import { updateGuarded } from '../lib/placeholder.js';
 import {
     isAlerted, isConnectedChat, isEdited, isEditedLate, isMine, isProfileOnly, isUnanswered, newsOf,
-    project, state, unsentIn,
+    project, state,
 } from '../state/store.js';
+import { unsentParts } from '../state/unsent.js';
 import { targetMark } from './target.js';
 import { chatKindIcon, chatPlace, said } from '../lib/words.js';
 
@@ -23,14 +24,17 @@ export function rowModel(each, area) {
     const isForMe = isMine(each) || each.state === 'unassigned';
     const needsMe = (isForMe && isUnanswered(each)) || isEditedLate(each);
     const hasProjects = state.me.projects.length > 1 && !state.project;
+    const drafts = isOpen ? [] : unsentParts(each.id).drafts;
+    const isMarked = state.seen.isMarkedUnread(each.id);
     return {
         each,
         area,
         isOpen,
         isSelected: state.selection?.has(each.id),
-        isUnread: needsMe && state.seen.get(each.id) !== newsOf(each),
+        isUnread: isMarked || (needsMe && state.seen.get(each.id) !== newsOf(each)),
         hasAlert: isAlerted(each),
-        draft: isOpen ? '' : unsentIn(each.id).reply.text.trim().slice(0, DRAFT_PREVIEW),
+        draft: drafts[0]?.text.slice(0, DRAFT_PREVIEW),
+        draftKinds: [...new Set(drafts.map(({ kind }) => kind))].join(),
         projectName: hasProjects ? project(each.project).name : '',
     };
 }
@@ -66,8 +70,11 @@ function waitingTime(at) {
     return h('span.waits', parts(key, { time: since(at) }));
 }
 
-function preview({ each: { lastMessage: last }, draft }) {
-    if (draft) return [h('i.draft', { dir: 'auto' }, t('list.draft')), ' ', inlineLines(draft)];
+function preview({ each: { lastMessage: last }, draft, draftKinds }) {
+    if (draft) {
+        const kinds = draftKinds.split(',').map((kind) => t(`list.draftOf.${kind}`)).join(' + ');
+        return [h('i.draft', { dir: 'auto' }, t('list.draft', { kinds })), ' ', inlineLines(draft)];
+    }
     if (!last) return t('list.noMessage');
     // Under its title, a Mini App's data is raw and cut off.
     const summary = last.kind === 'web_app_data' ? last.text.split('\n')[0] : last.text;
@@ -83,6 +90,9 @@ function preview({ each: { lastMessage: last }, draft }) {
 function badge({ each, isUnread }) {
     if (!isUnanswered(each) && !isUnread) return null;
     const count = each.unread;
+    if (!count && state.seen.isMarkedUnread(each.id)) {
+        return [h('span.unread.dot'), h('span.unseen', t('list.markedUnread'))];
+    }
     const shown = count > MOST_ON_BADGE ? `${MOST_ON_BADGE}+` : count;
     return [
         h('span.unread', { 'aria-hidden': 'true' }, shown),

@@ -2,14 +2,20 @@
 
 import { h, set } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
+import { HeldOrder } from './heldorder.js';
 import { fillRow, rowModel } from './row.js';
-import { orderOf, session, shownCount, state, unansweredCount } from '../state/store.js';
+import { LISTS, orderOf, session, shownCount, state, unansweredCount } from '../state/store.js';
 
 /** Heights in pixels, as in desk.css. */
 const ROW = 72;
 const HEADING = 28;
 /** Rows drawn above and below the viewport. */
 const OVERSCAN = 8;
+/** A pointer that has rested for this many milliseconds no longer holds the order. */
+const LONGEST_REST = 30_000;
+const MODIFIERS = ['Shift', 'Control', 'Meta', 'Alt'];
+
+const currentView = () => `${state.route.area} ${state.project}`;
 
 /** The positions of a list's rows and headings. */
 function layoutOf(area) {
@@ -19,8 +25,20 @@ function layoutOf(area) {
         split > 0 && { key: 'list.group.unanswered', at: 0 },
         split < count && { key: 'list.group.answered', at: split },
     ].filter(Boolean);
+    return arranged(area, count, headings, orderOf(area));
+}
+
+/** The same while the pointer holds the order. */
+function heldLayoutOf({ area, count, headings, order }) {
+    order.update(orderOf(area).sessions.slice(0, shownCount(area)));
+    const { length } = order.sessions;
+    const later = area === 'mine' && length > count ? [{ key: 'list.group.new', at: count }] : [];
+    return arranged(area, length, [...headings, ...later], order);
+}
+
+function arranged(area, count, headings, order) {
     return {
-        area, count, headings, order: orderOf(area),
+        area, count, headings, order,
         height: count * ROW + headings.length * HEADING,
         topOf: (at) => at * ROW + headings.filter((each) => each.at <= at).length * HEADING,
     };
@@ -39,7 +57,13 @@ export function openRows(foot, redraw) {
     // Measured in events, so that drawing never forces a layout.
     let scrollTop = 0;
     let viewport = innerHeight;
+    /** While the pointer is on the list: the layout that it found, with a `HeldOrder`. */
+    let held = null;
+    let restTimer = null;
 
+    node.addEventListener('pointermove', hold);
+    node.addEventListener('pointerdown', hold);
+    node.addEventListener('pointerleave', release);
     node.addEventListener('scroll', () => {
         scrollTop = node.scrollTop;
         redraw();
@@ -49,6 +73,29 @@ export function openRows(foot, redraw) {
         [viewport, scrollTop] = [node.clientHeight, node.scrollTop];
         redraw();
     }).observe(node);
+
+    /** Keeps each row in its place, so that a click opens the session at which the agent aimed. */
+    function hold() {
+        clearTimeout(restTimer);
+        restTimer = setTimeout(release, LONGEST_REST);
+        if (held || !state.me || !LISTS.includes(state.route.area)) return;
+        draw();
+        if (!layout.count) return;
+        held = { ...layout, order: new HeldOrder(), view: currentView() };
+        layout = heldLayoutOf(held);
+        addEventListener('keydown', releaseOnKey, true);
+    }
+
+    function releaseOnKey({ key }) {
+        if (!MODIFIERS.includes(key)) release();
+    }
+
+    function release() {
+        if (!held) return;
+        held = null;
+        removeEventListener('keydown', releaseOnKey, true);
+        redraw();
+    }
 
     const focusedID = () => (
         list.contains(document.activeElement) ? document.activeElement.dataset.id : undefined);
@@ -65,9 +112,10 @@ export function openRows(foot, redraw) {
 
     function measure() {
         const before = layout;
-        layout = layoutOf(state.route.area);
+        const view = currentView();
+        if (held?.view !== view) release();
+        layout = held ? heldLayoutOf(held) : layoutOf(state.route.area);
         if (layout.height !== before?.height) list.style.height = `${layout.height}px`;
-        const view = `${layout.area} ${state.project}`;
         if (before && view !== anchor?.view) scrollTo(0);
         else if (anchor?.session && scrollTop > 0) {
             const shift = layout.topOf(layout.order.placeOf(anchor.session)) - anchor.top;
@@ -96,7 +144,8 @@ export function openRows(foot, redraw) {
         for (const at of [...positions].sort((a, b) => a - b)) {
             const heading = layout.headings.find((each) => each.at === at);
             if (heading) next.set(heading.key, drawHeading(heading));
-            next.set(layout.order.sessions[at].id, drawRow(at, at === stop));
+            const each = layout.order.sessions[at];
+            if (each) next.set(each.id, drawRow(at, at === stop));
         }
         arrange(next);
         if (id) (linkAt(focused) ?? node).focus({ preventScroll: true });
@@ -127,7 +176,7 @@ export function openRows(foot, redraw) {
         if (Object.keys(model).some((name) => model[name] !== entry.model[name])) {
             fillRow(entry.link, model);
         }
-        const size = Math.max(total, layout.count);
+        const size = Math.max(total, shownCount(layout.area));
         if (entry.at !== at || entry.size !== size) {
             set(entry.item, { 'aria-posinset': at + 1, 'aria-setsize': size });
         }
@@ -186,6 +235,9 @@ export function openRows(foot, redraw) {
 
     return {
         node, draw, moveFocus,
+        isHeld: () => held?.view === currentView(),
+        /** The order in which the rows are shown. It can have gaps. */
+        order: () => layout.order,
         /** Scrolls to the open session, if the list has it. */
         revealOpen() {
             const at = positionOf(state.route.id);

@@ -42,7 +42,7 @@ export function showShortcuts(alt) {
             [alt('c'), t('keys.claim')], [alt('t'), t('keys.transfer')],
             [alt('b'), t('keys.unassign')], [alt('e'), t('keys.complete')],
             [alt('o'), t('keys.reopen')], [alt('z'), t('action.name.snooze')],
-            [alt('w'), t('action.name.wake')],
+            [alt('w'), t('action.name.wake')], [alt('x'), t('talk.markUnread')],
             ...hasOutcomes ? [[alt('m'), t('talk.recordOutcome')]] : [],
         ]),
         group(t('keys.list'), [

@@ -8,30 +8,37 @@ import { guestAt } from './node.js';
 
 const STAYS = 6_000;
 const MOST = 4;
-const ICONS = { good: 'check', info: 'info', bad: 'warn', lasting: 'warn', toast: 'bell' };
+const ICONS = {
+    good: 'check', info: 'info', bad: 'warn', lasting: 'warn', progress: 'clock', toast: 'bell',
+};
+
+const cornerFor = (kind) => document.getElementById(ICONS[kind] === 'warn' ? 'alerts' : 'notices');
+
+/** The focus would be lost with the notice. */
+const keepFocus = { onmousedown: (event) => event.preventDefault() };
 
 /** A notice that names or quotes somebody needs a `subject`, as in erasure.js. */
-function show(kind, title, { detail, action, subject } = {}) {
-    const host = document.getElementById(ICONS[kind] === 'warn' ? 'alerts' : 'notices');
+function show(kind, title, { detail, action, subject, host = cornerFor(kind) } = {}) {
     const close = () => node.remove();
     const node = h(kind === 'toast' ? 'div.toast' : `div.notice.${kind}`, icon(ICONS[kind]),
         h('div.words', h('p.title', title),
             detail && h('p', { dir: 'auto' }, inlineLines(detail))),
-        action && h('button.quiet', {
-            type: 'button', onclick: () => { close(); action.run(); },
-        }, action.name),
-        h('button.bare', { type: 'button', 'aria-label': t('common.dismiss'), onclick: close },
-            icon('close')));
+        [action || []].flat().map(({ name, run }) => h('button.quiet', keepFocus, {
+            type: 'button', onclick: () => { close(); run(); },
+        }, name)),
+        kind !== 'progress' && h('button.bare', keepFocus,
+            { type: 'button', 'aria-label': t('common.dismiss'), onclick: close }, icon('close')));
     if (wasErased(subject)) return close;
     host.append(subject ? concerning(subject, node) : node);
     while (host.children.length > MOST) {
-        (host.querySelector(':scope > :not(.lasting, :last-child)') ?? host.firstChild).remove();
+        const passing = host.querySelector(':scope > :not(.lasting, .progress, :last-child)');
+        (passing ?? host.firstChild).remove();
     }
     const leave = () => setTimeout(() => {
         if (node.matches(':hover, :focus-within')) leave();
         else close();
     }, kind === 'bad' ? STAYS * 2 : STAYS);
-    if (kind !== 'lasting') leave();
+    if (kind !== 'lasting' && kind !== 'progress') leave();
     return close;
 }
 
@@ -43,9 +50,12 @@ export function clearNotices() {
 /** Announces a session or a message. Returns the function that closes the toast. */
 export const toast = (title, options) => show('toast', title, options);
 
-/** Something went well; `action` is { name, run }, for example undo. */
+/** Stays while something takes long, in the corner or in `host`. Returns the closing function. */
+export const progress = (title, options) => show('progress', title, options);
+
+/** Something went well; `action` is { name, run }, for example undo. Returns its closer. */
 export function tell(title, options) {
-    show('good', title, options);
+    return show('good', title, options);
 }
 
 /** Something to know. */

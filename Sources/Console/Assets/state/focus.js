@@ -25,6 +25,14 @@ addEventListener('click', ({ target }) => {
     if (target instanceof Element && target.closest('input, textarea, .composer')) countInput();
 }, true);
 
+/** Whether the agent's last input was a finger or a pen. */
+let isTouching = false;
+addEventListener('pointerdown', (event) => { isTouching = event.pointerType !== 'mouse'; }, true);
+addEventListener('keydown', () => { isTouching = false; }, true);
+
+/** Whether a field may get the focus unasked. After a tap, a keyboard would cover the screen. */
+export const mayOfferField = () => !isTouching && !matchMedia('(pointer: coarse)').matches;
+
 /** Call this in the handler of an action, and ask the result when the response has arrived. */
 export function beginAction() {
     const [before, id, startedAt] = [inputs, state.route.id, performance.now()];
@@ -52,7 +60,7 @@ export function compose(mode) {
 
 /** Focuses the composer, unless another field is in use or a keyboard would cover the screen. */
 export function offerComposer() {
-    if (!isInField() && !matchMedia('(pointer: coarse)').matches) compose();
+    if (!isInField() && mayOfferField()) compose();
 }
 
 /**

@@ -232,6 +232,7 @@ export function leaveFor(url) {
         hidden: hiddenSeconds(), choices: choices(), unsaved: unsaved(), project: state.project,
         actions: unsentActions(), unsettled: takeUnsettled(), losses: losses(),
         lastMiss: Math.max(state.missesAfter, state.lastMiss), writingFor: writingFor(),
+        unread: state.seen.markedUnread(),
     });
     // The agent may cancel the navigation, and a later reload must then keep the drafts.
     addEventListener('pagehide', () => releaseDrafts(Object.keys(talks)),

@@ -56,9 +56,10 @@ async function settle(change) {
 /**
  * Makes a change with `request(key)` and returns its result. If the response is lost, this returns
  * { id } for a change that took effect, and otherwise throws a problem. Unless that `isUncertain`,
- * the change will never take effect.
+ * the change will never take effect. `signal` is the one with which the agent aborts the request.
  */
-export async function conclusively({ key = newKey(), ...facts }, request) {
+export async function conclusively({ key = newKey(), signal, ...facts }, request) {
+    if (signal?.aborted) throw new Problem(0, { code: 'cancelled' });
     const change = { key, session: state.route.id, name: customerName(facts.session), ...facts };
     // A sender repeats its key after an uncertain result, which may have been cancelled since.
     while (cancelledKeys.has(change.key)) change.key += '+';
@@ -74,7 +75,9 @@ export async function conclusively({ key = newKey(), ...facts }, request) {
     const outcome = await Promise.race([settling, pause(PATIENCE)]);
     if (outcome === undefined) settling.then((late) => late && report(change, late));
     if (!outcome) throw new Problem(0, { code: 'mayArrive' });
-    if (outcome.isCancelled) throw new Problem(0, { code: 'notArrived' });
+    if (outcome.isCancelled) {
+        throw new Problem(0, { code: signal?.aborted ? 'cancelled' : 'notArrived' });
+    }
     return { id: outcome.id };
 }
 

@@ -1,6 +1,8 @@
 // Read marks: the time of the last message that the agent has seen in each session.
 
 const KEPT_MARKS = 2000;
+/** Stands in place of the time for a session that the agent has marked as unread. */
+const UNREAD = 'unread';
 
 /** One account's read marks. They are stored in the browser and shared between its tabs. */
 export class ReadMarks {
@@ -31,6 +33,30 @@ export class ReadMarks {
 
     get(id) {
         return this.#marks.get(id);
+    }
+
+    isMarkedUnread(id) {
+        return this.#marks.get(id) === UNREAD;
+    }
+
+    markUnread(id) {
+        this.set(id, UNREAD);
+    }
+
+    /** Ends `markUnread`. */
+    noteOpened(id) {
+        if (this.isMarkedUnread(id)) this.set(id, '');
+    }
+
+    /** The IDs of the sessions that are marked as unread. */
+    markedUnread() {
+        return [...this.#marks.keys()].filter((id) => this.isMarkedUnread(id));
+    }
+
+    /** Takes over the result of `markedUnread` from another node's page. */
+    adoptUnread(ids) {
+        for (const id of this.markedUnread()) this.noteOpened(id);
+        for (const id of ids) this.markUnread(id);
     }
 
     set(id, at) {

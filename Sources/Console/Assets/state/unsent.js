@@ -6,7 +6,7 @@ import { hasUnsavedEdits } from '../lib/unsaved.js';
 import { drafts } from './drafts.js';
 import { isWritable, session, state, unsentIn, watch } from './store.js';
 import { isInField } from '../lib/dom.js';
-import { hasContent } from './composer/changes.js';
+import { draftsOf, hasContent } from './composer/changes.js';
 
 /** An agent counts as typing for this many milliseconds after a key. */
 const TYPING_PAUSE = 3_000;
@@ -23,18 +23,6 @@ for (const type of ['keydown', 'input']) {
 addEventListener('compositionstart', ({ target }) => { composing = target; }, true);
 addEventListener('compositionend', () => { composing = null; }, true);
 
-/**
- * Returns a function that tells whether the agent has gone on with a session's reply since this
- * call. An upload empties the draft, so a draft beside it was written later and counts too.
- */
-export function noteComposing(id) {
-    const [before, hadUpload] = [unsentIn(id).edits, isUploading(id)];
-    return () => {
-        const { edits, reply, files } = unsentIn(id);
-        return edits !== before || (hadUpload && (reply.text.trim() !== '' || files.length > 0));
-    };
-}
-
 const isWaiting = (reply) => reply.state === 'waiting';
 const isPosting = (reply) => reply.state === 'posting' || isWaiting(reply);
 const allWork = () => [...state.work.values()].map((each) => each.state);
@@ -45,14 +33,18 @@ const pendingReplies = (id) => (id ? [unsentIn(id)] : allWork()).flatMap((each) 
 /** Whether a reply is still in this page, because it waits for a node or for an earlier one. */
 export const hasWaitingReplies = () => pendingReplies().some(isWaiting);
 
-/** Waits until a node accepts changes. Throws if the sign-in ends first. */
-export const whenWritable = () => isWritable() || new Promise((resolve, reject) => {
-    const unwatch = watch(() => {
-        if (state.me && !isWritable()) return;
+/** Waits until a node accepts changes. Throws if the sign-in ends or `signal` aborts first. */
+export const whenWritable = (signal) => isWritable() || new Promise((resolve, reject) => {
+    const look = () => {
+        if (state.me && !isWritable() && !signal?.aborted) return;
         unwatch();
-        if (state.me) resolve(true);
+        if (signal?.aborted) reject(new Problem(0, { code: 'cancelled' }));
+        else if (state.me) resolve(true);
         else reject(new Problem(0, { code: 'notArrived' }));
-    });
+    };
+    const unwatch = watch(look);
+    signal?.addEventListener('abort', look);
+    look();
 });
 
 /**
@@ -73,35 +65,60 @@ export async function afterReplies(id) {
     });
 }
 
-/** What the composer is sending: { id, isSent }, where `isSent` is a promise. */
-const uploads = new Set();
+/** The running uploads, notes and edits: { id, kind, control, isSent }. `isSent` is a promise. */
+const tracked = new Set();
 
-const uploadsOf = (id) => [...uploads].filter((each) => !id || each.id === id);
+const trackedIn = (id) => [...tracked].filter((each) => !id || each.id === id);
 
-/** Makes `afterSending` wait for a promise, which gives false if a session's file was not sent. */
-export function trackUpload(id, sending) {
-    const upload = { id, isSent: sending.finally(() => uploads.delete(upload)) };
-    uploads.add(upload);
+/**
+ * Runs `send(signal)` for a session's 'file', 'note' or 'edit', so that `afterSending` waits for it
+ * and the agent can cancel it. It resolves to false after a failure.
+ */
+export function trackRequest(id, kind, send) {
+    const request = { id, kind, control: new AbortController() };
+    request.isSent = send(request.control.signal).finally(() => tracked.delete(request));
+    tracked.add(request);
+    return request.isSent;
 }
 
-/** Whether files are on their way to the node, in one session or in all. */
-export const isUploading = (id) => uploadsOf(id).length > 0;
+/** Cancels a session's tracked requests, or those of one kind. */
+export function cancelRequests(id, kind) {
+    for (const each of trackedIn(id)) if (!kind || each.kind === kind) each.control.abort();
+}
 
-/** Whether replies or files are on their way to the node, in one session or in all. */
-export const isSending = (id) => isUploading(id) || pendingReplies(id).some(isPosting);
+const requestsIn = (id) => [
+    ...trackedIn(id).map(({ kind }) => kind),
+    ...pendingReplies(id).filter(isPosting).map(() => 'reply'),
+];
+
+/**
+ * Everything that a session has unsent: { drafts, requests }. A draft is { kind, text } and waits
+ * for the agent. A request is on its way, and is 'reply', 'file', 'note' or 'edit'.
+ */
+export function unsentParts(id) {
+    const drafts = draftsOf(unsentIn(id));
+    if (id === state.route.id && document.querySelector('.recording')) {
+        drafts.unshift({ kind: 'reply', text: t('unsent.recording') });
+    }
+    return { drafts, requests: requestsIn(id) };
+}
+
+/** Whether any request is on its way to the node, in one session or in all. */
+export const isSending = (id) => requestsIn(id).length > 0;
 
 /**
  * Waits until nothing is being sent any more, in one session or in all. An action that ends the
- * agent's right to reply must await this. Throws if a reply or a file fails meanwhile, or if the
- * agent takes a reply back.
+ * agent's right to write must await this. Throws if a request fails meanwhile, or if the agent
+ * takes one back.
  */
 export async function afterSending(id) {
     const failed = () => pendingReplies(id).flatMap((each) => each.problem ?? []);
     const [failedBefore, { discards }] = [failed(), unsentIn(id)];
     // A text that is too long for a caption is posted after its files.
     while (isSending(id)) {
-        await Promise.all([afterReplies(id), ...uploadsOf(id).map(async ({ isSent }) => {
-            if (await isSent === false) throw new Problem(0, { code: 'earlierFile' });
+        await Promise.all([afterReplies(id), ...trackedIn(id).map(async ({ kind, isSent }) => {
+            const code = { file: 'earlierFile', note: 'earlierNote', edit: 'earlierEdit' }[kind];
+            if (await isSent === false) throw new Problem(0, { code });
         })]);
         if (unsentIn(id).discards > discards
             || failed().some((each) => !failedBefore.includes(each))) {

@@ -11,8 +11,9 @@ const STALL_TIMEOUT = 120_000;
 
 /**
  * Sends one file, or several as an album, to a session's customer. A file is { file, kind,
- * playback }, and `wanted` is { caption, entities, original, replyTo, confirm, key, etag }.
- * `onProgress` gets the part that has left, from 0 to 1. Throws a Problem if nothing is sent.
+ * playback }, and `wanted` is { caption, entities, original, replyTo, confirm, key, etag,
+ * signal }. `onProgress` gets the part that has left, from 0 to 1. Throws a Problem if nothing is
+ * sent.
  */
 export function sendFiles(session, files, wanted, onProgress) {
     const described = files.map(({ file, kind, playback }) => (
@@ -29,8 +30,9 @@ export function sendFiles(session, files, wanted, onProgress) {
         ? new Blob([JSON.stringify(list), '\n', ...contents]) : contents[0];
     const path = `/sessions/${session}/files?${query}`;
     const text = wanted.original?.text ?? wanted.caption;
-    return conclusively({ key: wanted.key, session, kind: 'file', text },
-        (key) => upload(path, body, { key, etag: wanted.etag }, onProgress));
+    const { etag, signal } = wanted;
+    return conclusively({ key: wanted.key, session, kind: 'file', text, signal },
+        (key) => upload(path, body, { key, etag, signal }, onProgress));
 }
 
 /** Adds a file to a project's store. Gives the stored file, or throws a Problem. */
@@ -59,6 +61,7 @@ function upload(path, body, wanted, onProgress) {
         onProgress(total ? loaded / total : 0);
     };
     const forget = whenNodeLeft(() => request.abort());
+    wanted.signal?.addEventListener('abort', () => request.abort());
     request.onloadend = () => {
         clearTimeout(stallTimer);
         forget();

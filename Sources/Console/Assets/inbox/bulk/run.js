@@ -4,7 +4,7 @@ import { call, newKey } from '../../lib/api.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { explain } from '../../lib/notice.js';
 import { absorbSession, state } from '../../state/store.js';
-import { afterSending } from '../../state/unsent.js';
+import { afterSending, unsentParts } from '../../state/unsent.js';
 import { noCandidateTexts, reasonTexts } from '../../lib/words.js';
 
 await loadTexts('bulk');
@@ -30,7 +30,8 @@ export async function runForEach(sessions, requestOf, goesOn) {
         const unsent = !isStopped && await sendFailures.get(session.id);
         isStopped ||= !goesOn(results.length);
         const request = isStopped ? { failure: t('bulk.failure.stopped') } : requestOf(session);
-        let failure = unsent || request.failure || null;
+        const leavesDraft = request.verb !== 'tags' && unsentParts(session.id).drafts.length > 0;
+        let failure = unsent || request.failure || (leavesDraft ? t('bulk.failure.draft') : null);
         try {
             if (!failure) await send(session, request);
         } catch (problem) {

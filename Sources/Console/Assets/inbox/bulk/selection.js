@@ -19,7 +19,7 @@ const viewNow = () => `${state.route.area} ${state.project}`;
  * each selected session as it was when it was selected, so that later changes are detected.
  * Returns { node, draw, toggle, pick }.
  */
-export function openSelection(rows, toggle) {
+export function openSelection(rows, toggle, shownOrder) {
     let view = null;
     /** The session at which a range starts. */
     let anchor = null;
@@ -80,7 +80,7 @@ export function openSelection(rows, toggle) {
     /** Selects or deselects a session, or selects those from the last one up to it. */
     function pick(id, isRange) {
         if (!state.selection) start();
-        const order = orderOf(state.route.area);
+        const order = shownOrder();
         const [from, to] = [anchor, id].map((each) => order.indexOf(session(each)));
         anchor = id;
         if (isRange && from >= 0 && to >= 0) {

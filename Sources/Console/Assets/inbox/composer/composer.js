@@ -6,6 +6,7 @@ import { h, leaveField, reconcile, set, setText } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { compose } from '../../state/focus.js';
 import { session } from '../../state/store.js';
+import { draftsOf } from '../../state/composer/changes.js';
 import { replyNotes } from '../conversation/replynotes.js';
 import { accessTo, botReach } from './access.js';
 import { openNoteBox } from './notebox.js';
@@ -13,6 +14,18 @@ import { openReplyBox } from './replybox.js';
 import { suggestionBar } from './suggestion.js';
 
 const MODES = /** @type {const} */ (['reply', 'note']);
+
+/**
+ * @type {{ id: string, offered: () => Record<'reply' | 'note', boolean>,
+ *     sendDrafts: () => Promise<boolean> } | null}
+ */
+let current = null;
+
+/**
+ * The composer of a session, if that is open.
+ * @param {string} id
+ */
+export const composerOf = (id) => (current?.id === id ? current : null);
 
 /** @param {import('./access.js').WorkHolder} work @param {() => void} onSent */
 export function openComposer(work, onSent) {
@@ -30,12 +43,13 @@ export function openComposer(work, onSent) {
      * @type {boolean | null}
      */
     let beganAsReply = null;
+    let isOffered = { reply: false, note: false };
 
     function draw() {
         const each = session(work.id);
         const { mode: chosen, reply, note, isErased } = work.state;
         const access = accessTo(each, work);
-        const isOffered = {
+        isOffered = {
             reply: access.closed === undefined,
             note: !isErased && (Boolean(each) || chosen === 'note' || Boolean(note)),
         };
@@ -62,9 +76,19 @@ export function openComposer(work, onSent) {
             step && h('button.quiet', { type: 'button', onclick: step.run }, step.name)));
     }
 
-    return {
-        node, draw,
+    const composer = {
+        id: work.id, node, draw,
+        /** The modes in which the agent may write. */
+        offered: () => isOffered,
+        /** Saves the note and sends the reply. Resolves to whether both have left the composer. */
+        async sendDrafts() {
+            if (isOffered.note && work.state.note.trim()) boxes.note.submit();
+            if (isOffered.reply) await boxes.reply.submit();
+            const isLeft = draftsOf(work.state).some(({ kind }) => kind === 'reply');
+            return !(isOffered.reply && isLeft) && !work.state.note.trim();
+        },
         close() {
+            current = null;
             boxes.reply.close();
             node.remove();
         },
@@ -84,4 +108,6 @@ export function openComposer(work, onSent) {
             else refuse([t('file.notHandedOver')]);
         },
     };
+    current = composer;
+    return composer;
 }

@@ -8,7 +8,7 @@ import { pastedFiles } from '../../lib/richtext/clipboard.js';
 import { openEditor } from '../../lib/richtext/editor.js';
 import { trimmed } from '../../lib/richtext/entities.js';
 import { isMine, isWritable, session, translates } from '../../state/store.js';
-import { trackUpload } from '../../state/unsent.js';
+import { trackRequest } from '../../state/unsent.js';
 import { acceptSuggestion, settleSuggestion, typeReply } from '../../state/composer/changes.js';
 import { CAPTION, openAttachments } from '../conversation/attach.js';
 import { openCanned } from '../conversation/canned.js';
@@ -17,6 +17,7 @@ import { canSend } from '../conversation/obstacles.js';
 import { replyBar } from '../conversation/quotes.js';
 import { doesEnterSend, isSendKey } from '../conversation/sendkey.js';
 import { loadTranslation, translation } from '../translation/feature.js';
+import { askAboutMention, colleaguesIn } from './mentionquestion.js';
 import { checkDraft, sendDraft } from './senddraft.js';
 
 /** Telegram's limit for one message. A longer reply is split. */
@@ -47,22 +48,33 @@ export function openReplyBox(work, onSent) {
     /** @type {ReturnType<typeof translation.openReplyTranslation>} */
     let translator = null;
     let typingSentAt = 0;
+    /** The text that the agent wants to send although it begins with a mention. */
+    let confirmed = '';
     node.addEventListener('submit', (/** @type {Event} */ event) => {
         event.preventDefault();
         submit();
     });
 
-    function submit(isUntranslated = false) {
-        const hasFiles = attachments.isRecording() || work.state.files.length;
-        const sent = send(isUntranslated);
-        if (hasFiles) trackUpload(id, sent);
+    /** Resolves once sending has begun, or was refused. */
+    async function submit(isUntranslated = false) {
+        const text = work.state.reply.text.trim();
+        const [mention] = session(id) && text !== confirmed ? colleaguesIn(text, id) : [];
+        if (mention?.at === 0) {
+            if (!await askAboutMention(work, mention.name)) return;
+            confirmed = text;
+        }
+        if (attachments.isRecording() || work.state.files.length) {
+            trackRequest(id, 'file',
+                (/** @type {AbortSignal} */ signal) => send(isUntranslated, signal));
+        } else send(isUntranslated);
     }
 
     /**
      * Resolves to false if a file was not sent.
      * @param {boolean} isUntranslated
+     * @param {AbortSignal} [signal] Cancels the upload.
      */
-    async function send(isUntranslated) {
+    async function send(isUntranslated, signal) {
         if (attachments.isRecording() && !await attachments.finishRecording()) return false;
         const reply = trimmed(work.state.reply);
         // Without that code, nothing can tell whether the reply needs a translation.
@@ -73,7 +85,9 @@ export function openReplyBox(work, onSent) {
         if (!message) return true;
         if (translator?.preview.contains(document.activeElement)) field.focus();
         const preview = isUntranslated ? null : work.state.preview;
-        return sendDraft(work, message, { reply, preview, quote: work.state.quote }, onSent);
+        confirmed = '';
+        const draft = { reply, preview, quote: work.state.quote };
+        return sendDraft(work, message, draft, onSent, signal);
     }
 
     /** @param {ClipboardEvent} event */
@@ -154,5 +168,5 @@ export function openReplyBox(work, onSent) {
         drawLabels();
     }
 
-    return { node, field, draw, accept, attach: attachments.add, close: attachments.close };
+    return { node, field, draw, accept, submit, attach: attachments.add, close: attachments.close };
 }

@@ -47,9 +47,10 @@ export function checkDraft({ id, state: { files, caption } }, reply, isLoaded) {
 /**
  * The text is the files' caption, or follows them if it is too long. Resolves to false if a file
  * was not sent.
- * @type {(work: Holder, message: Message, draft: Draft, onSent: () => void) => Promise<boolean>}
+ * @type {(work: Holder, message: Message, draft: Draft, onSent: () => void, signal?: AbortSignal)
+ *     => Promise<boolean>}
  */
-export async function sendDraft(work, message, draft, onSent) {
+export async function sendDraft(work, message, draft, onSent, signal) {
     if (!work.state.files.length) {
         work.apply(clearReply);
         sendText(work, message, draft);
@@ -58,7 +59,7 @@ export async function sendDraft(work, message, draft, onSent) {
     }
     const [alert, isSureOf] = [alertsAbout(work.id), prepareQuestion(work.id)];
     const isCaption = fitsCaption(message);
-    const caption = { ...isCaption && message, replyTo: draft.quote?.ordinal };
+    const caption = { ...isCaption && message, replyTo: draft.quote?.ordinal, signal };
     work.apply(beginUpload, draft.reply);
     let sent = await Promise.all([afterReplies(work.id), talk(work.id).reopening])
         .then(() => sendAll(work, caption), (problem) => ({ problem, isCaptionSent: false }));
@@ -71,7 +72,7 @@ export async function sendDraft(work, message, draft, onSent) {
     const rest = isCaptionSent ? { ...draft, quote: null } : draft;
     if (problem) {
         if (!isCaption || !isCaptionSent) work.apply(restoreReply, rest);
-        alert(problem, t('composer.fileNotSent'));
+        if (problem.code !== 'cancelled') alert(problem, t('composer.fileNotSent'));
     } else if (isCaption) showAsOwn(work);
     else sendText(work, message, { ...draft, quote: null });
     return !problem;

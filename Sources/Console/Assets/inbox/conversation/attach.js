@@ -9,6 +9,7 @@ import { t } from '../../lib/i18n.js';
 import { queued } from '../../lib/modules.js';
 import { alertNotLoaded, alertOf, explain } from '../../lib/notice.js';
 import { isWritable } from '../../state/store.js';
+import { cancelRequests } from '../../state/unsent.js';
 import { contentOf, UPLOAD_BYTES } from './sendfiles.js';
 import { addFile, countEdit, removeFiles, updateFiles } from '../../state/composer/changes.js';
 
@@ -164,9 +165,10 @@ function row({ each, isOn }, work, sources) {
             h('span.size', sizeText(file.size)), bar,
             problem && h('span.why', { role: 'alert' }, explain(problem))),
         choice,
-        h('button.bare', {
-            type: 'button', 'aria-label': t('file.remove', { name: file.name }),
-            disabled: isSending || !isOn,
+        isSending ? h('button.quiet', {
+            type: 'button', onclick: () => cancelRequests(work.id, 'file'),
+        }, t('file.cancelUpload')) : h('button.bare', {
+            type: 'button', 'aria-label': t('file.remove', { name: file.name }), disabled: !isOn,
             onclick: () => work.apply(removeFiles, [each.key]),
         }, icon('close')),
         kind === 'voice' && player(each, sources));

@@ -118,7 +118,8 @@ export function openCanned(field, sessionID, insert, attach) {
         list.replaceChildren(...found.map((each, at) => h('li', {
             id: `canned-${at}`, role: 'option', onclick: () => choose(each),
             onpointermove: () => (active < 0 ? setText(preview, sample(each)) : highlight(at)),
-        }, h('strong', { dir: 'auto' }, each.name),
+        }, h('strong', { dir: 'auto' }, each.name,
+            each.isPersonal && [' ', h('small.pill', t('canned.personal'))]),
         h('span', { dir: 'auto' }, inlineLines(sample(each))))));
         node.hidden = false;
         results.hidden = !found.length;

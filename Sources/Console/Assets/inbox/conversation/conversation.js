@@ -20,9 +20,11 @@ import { guarded, updateGuarded } from '../../lib/placeholder.js';
 import { mayRecord } from '../outcomes/permissions.js';
 import { startRecording } from '../outcomes/record.js';
 import { noteOpening, noteScreen } from '../onscreen.js';
+import { moreMenu, needsMenu } from './moremenu.js';
 import { markOpened } from './opened.js';
 import { Position } from './position.js';
 import { markRead } from './readmarks.js';
+import { restFocus, restFocusWith } from './resting.js';
 import { openScroller } from './scroller.js';
 import {
     changed, dropOldItems, hasBot, isAlerted, isConnectedChat, isMine, isProfileOnly, isWritable,
@@ -68,7 +70,9 @@ export function openConversation(togglePanel) {
         h('p.tip', parts('talk.blank.tip', { slash: h('kbd', '/'), help: h('kbd', '?') })));
     const dropping = { ondragover: dragged, ondragleave: left, ondrop: dropped };
     const body = h('div.body', dropping, head, h('div.middle', scroll, toEnd));
+    const menu = moreMenu(() => menuEntries(session(shownID)));
     const node = h('section.talk', { 'aria-label': t('talk.session') }, blank, body, spoken);
+    head.after(menu.node);
     /** The open session's composer and announcer. */
     let [composer, announce] = [null, null];
     let shownID = null;
@@ -81,6 +85,7 @@ export function openConversation(togglePanel) {
     current = { showItem, jump, look };
     makeOneTabStop(scroll, '[data-row], .older:not([hidden])');
     fitAboveKeyboard();
+    restFocusWith(() => composer?.focus());
     if (hasBot()) loadBotMessages();
     if (state.me.projects.some((each) => each.translation)) loadTranslation();
 
@@ -166,7 +171,8 @@ export function openConversation(togglePanel) {
         if (each && !document.hidden && !position.isOpening && !missed) {
             if (each.sending?.marksRead && one.isLoaded) markRead(each);
             const at = newsOf(each);
-            if (at && state.seen.get(id) !== at && one.isLoaded) {
+            // Another tab may have marked it while it was open here.
+            if (at && state.seen.get(id) !== at && one.isLoaded && !state.seen.isMarkedUnread(id)) {
                 state.seen.set(id, at);
                 changed();
             }
@@ -200,13 +206,17 @@ export function openConversation(togglePanel) {
             isMine(each), isAlerted(each), state.me.projects.length, state.route.area,
             each.replyDueAt, each.isOverdue, each.snoozedUntil, each.chat, each.reassignAt,
         ]) : 'unknown';
-        const actions = each ? actionsFor(each) : [];
+        const hasMenu = Boolean(each) && needsMenu();
+        const actions = each ? actionsFor(each).filter(({ isMain }) => isMain || !hasMenu) : [];
+        if (!hasMenu) menu.close();
         reconcile(head, [
             { key: 'back', stamp: state.route.area },
             { key: 'title', stamp, each },
             { key: 'actions', actions, each, stamp: JSON.stringify([
                 actions, isWritable(), each?.id, each?.version]) },
-            each && mayRecord(each) && { key: 'outcome', stamp: isWritable() },
+            hasMenu && { key: 'more', stamp: '' },
+            !hasMenu && each && mayRecord(each) && { key: 'outcome', stamp: isWritable() },
+            !hasMenu && each && { key: 'unread', stamp: '' },
             { key: 'panel', stamp: '' },
         ].filter(Boolean), headPart);
     }
@@ -221,6 +231,11 @@ export function openConversation(togglePanel) {
         if (key === 'actions') {
             return h('div.actions', { role: 'toolbar', 'aria-label': t('talk.actions') },
                 actions.map((action) => actionButton(each, action)));
+        }
+        if (key === 'more') return menu.button();
+        if (key === 'unread') {
+            return iconButton('unread', t('talk.markUnread'),
+                () => act(session(shownID), 'mark-unread'));
         }
         if (key === 'outcome') {
             return h('button.bare.record-outcome', {
@@ -250,6 +265,8 @@ export function openConversation(togglePanel) {
             const { id } = state.route;
             if (id !== shownID) {
                 shownID = id;
+                menu.close();
+                state.seen.noteOpened(id);
                 position = new Position(shownID, scroller, log);
                 noteOpening(shownID);
                 reconcile(log, [], null);
@@ -321,6 +338,20 @@ function statusOf(each) {
     return `${t('list.snoozedUntil', { time: dayAndTime(each.snoozedUntil) })} · ${owner}`;
 }
 
+/** The actions that have no button in a narrow window. */
+function menuEntries(each) {
+    const entry = (action) => ({
+        ...action,
+        run: () => act({ ...session(each.id) ?? each, version: each.version }, action.verb),
+    });
+    return [
+        ...actionsFor(each).filter(({ isMain }) => !isMain),
+        ...mayRecord(each)
+            ? [{ verb: 'record-outcome', name: t('talk.recordOutcome'), icon: 'banknote' }] : [],
+    ].map((action) => ({ ...action, isOff: action.isOff || !isWritable() }))
+        .concat({ verb: 'mark-unread', name: t('talk.markUnread'), icon: 'unread' }).map(entry);
+}
+
 function actionButton(each, action) {
     return h(action.isMain ? 'button.main' : 'button', {
         type: 'button', disabled: action.isOff || !isWritable(), 'aria-label': action.name,
@@ -331,7 +362,10 @@ function actionButton(each, action) {
             button.disabled = true;
             // New messages change the session without redrawing this button.
             await act({ ...session(each.id) ?? each, version: each.version }, action.verb);
-            if (button.isConnected) button.disabled = false;
+            if (!button.isConnected) return;
+            button.disabled = false;
+            // A key press that was refused has lost the focus with the disabled button.
+            if (!detail && document.activeElement === document.body) restFocus();
         },
     }, icon(action.icon), h('span', action.name));
 }

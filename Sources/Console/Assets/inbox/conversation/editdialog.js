@@ -38,7 +38,7 @@ export function editMessage(session, path, current) {
             if (!message) return false;
             const { text, entities, original } = message;
             try {
-                await revise(path, {
+                await revise(session, path, {
                     text, entities: entities.length ? entities : undefined, original,
                     confirm: isConfirmed || undefined,
                 });

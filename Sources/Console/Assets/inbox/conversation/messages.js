@@ -9,6 +9,7 @@ import { alertNotLoaded } from '../../lib/notice.js';
 import { canDelete, canSend, isBeforeUpgrade } from './obstacles.js';
 import { revise } from './sending.js';
 import { replyButton } from './quotes.js';
+import { saveReplyButton } from './savereply.js';
 import { isWritable, session as sessionOf, state, translates } from '../../state/store.js';
 import { loadTranslation, translation } from '../translation/feature.js';
 import { alertsAbout } from '../../state/alerts.js';
@@ -59,7 +60,7 @@ function before(item, title) {
 
 /**
  * The buttons of a message, or null if it has none. `album` are its items. A message of an earlier
- * session can only be translated.
+ * session can only be translated or saved.
  */
 export function messageTools(item, session, revision, album, isEarlier) {
     if (revision?.isDeleted) return null;
@@ -69,6 +70,7 @@ export function messageTools(item, session, revision, album, isEarlier) {
         !isEarlier && replyButton(item, session),
         translatable && translation.translateButton(translatable),
         !isEarlier && ownTools(item, session, revision, album),
+        !item.hiddenBy && saveReplyButton(item, revision?.shown ?? item, session),
     ].filter(Boolean);
     return tools.length ? h('p.tools', tools.map((each, at) => [at > 0 && ' ', each])) : null;
 }
@@ -110,7 +112,7 @@ async function deleteMessage(album, session, isSent) {
         : ask(t('message.withdraw.title'), t('message.withdraw.text'), t('message.withdraw')));
     if (!isSure) return;
     try {
-        for (const item of album) await revise(address(item, session));
+        for (const item of album) await revise(session, address(item, session));
     } catch (problem) {
         alert(problem, isSent ? t('message.notDeleted') : t('message.notWithdrawn'));
     }

@@ -25,7 +25,7 @@ export function noteTools({ item, id, from }) {
         const dialog = formDialog(t('notes.edit.title'),
             [field(t('message.edit.text'), input, t('notes.edit.hint')), draft.hint], {
                 verb: t('common.save'), late: alertsAbout(id), subject: id,
-                submit: () => revise(path, { text: input.value.trim() }),
+                submit: () => revise(id, path, { text: input.value.trim() }),
             });
         input.addEventListener('keydown', (/** @type {KeyboardEvent} */ event) => {
             const isSave = event.key === 'Enter' && (event.ctrlKey || event.metaKey);
@@ -38,7 +38,8 @@ export function noteTools({ item, id, from }) {
     async function remove() {
         const alert = alertsAbout(id);
         if (!await ask(t('notes.delete.title'), t('notes.delete.text'), t('common.delete'))) return;
-        revise(path).catch((/** @type {Error} */ error) => alert(error, t('notes.notDeleted')));
+        revise(id, path)
+            .catch((/** @type {Error} */ error) => alert(error, t('notes.notDeleted')));
     }
 
     return (change || mayDelete) && h('p.note-tools',

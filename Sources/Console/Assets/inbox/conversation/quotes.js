@@ -72,8 +72,8 @@ export function quoteOf(quoted, id, title = t('message.inReplyTo')) {
     }
     return h('button.quote', {
         type: 'button', dir: 'auto', title: t('message.showOriginal'),
-        onclick: () => dispatchEvent(new CustomEvent('showitem', {
-            detail: { id, ordinal: quoted.ordinal, takesFocus: true },
+        onclick: (click) => dispatchEvent(new CustomEvent('showitem', {
+            detail: { id, ordinal: quoted.ordinal, takesFocus: !click.detail },
         })),
     }, words);
 }

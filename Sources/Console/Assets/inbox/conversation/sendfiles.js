@@ -54,7 +54,7 @@ function nextBatch([first, ...others], canGroup) {
 
 /**
  * Sends a session's files in order, the first with the words: { text, entities, original,
- * replyTo }. Stops at the first that fails, which stays in the strip with its reason. Gives
+ * replyTo, signal }. Stops at the first that fails, which stays in the strip with its reason. Gives
  * { problem, isCaptionSent }.
  */
 export async function sendAll(work, words, confirmed) {
@@ -65,7 +65,8 @@ export async function sendAll(work, words, confirmed) {
     let canGroup = true;
     while (left().length) {
         const batch = nextBatch(left(), canGroup);
-        const problem = await sendBatch(work, batch, isCaptionSent ? {} : words, confirmed);
+        const next = isCaptionSent ? { signal: words.signal } : words;
+        const problem = await sendBatch(work, batch, next, confirmed);
         const isNew = batch.length > 1 || batch[0].kind === 'video';
         if (problem?.code === 'needs_level' && isNew) {
             // Below feature level 4, files go one by one, and videos as documents.
@@ -82,7 +83,7 @@ export async function sendAll(work, words, confirmed) {
     return { problem: null, isCaptionSent };
 }
 
-async function sendBatch(work, batch, { text, entities, original, replyTo }, confirm) {
+async function sendBatch(work, batch, { text, entities, original, replyTo, signal }, confirm) {
     const wanted = { caption: text, entities, original, replyTo, confirm };
     // The same again is the same request: what the node may have taken is not sent twice.
     const stamp = JSON.stringify([wanted, batch.map(({ key, kind }) => [key, kind])]);
@@ -95,13 +96,13 @@ async function sendBatch(work, batch, { text, entities, original, replyTo }, con
         for (const [at, { playback }] of files.entries()) {
             if (playback) update({ playback }, [batch[at]]);
         }
-        const more = { key: request.key, etag: session(work.id)?.version };
+        const more = { key: request.key, etag: session(work.id)?.version, signal };
         await sendFiles(work.id, files, { ...wanted, ...more }, (progress) => update({ progress }));
         return null;
     } catch (problem) {
         if (!problem.isUncertain) update({ request: null });
         if (/^wallet:/.test(problem.body?.moderation?.rule)) problem.hint = t('file.walletHint');
-        update({ problem }, [batch[0]]);
+        if (problem.code !== 'cancelled') update({ problem }, [batch[0]]);
         return problem;
     } finally {
         update({ isSending: false });

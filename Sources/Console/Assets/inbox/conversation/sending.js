@@ -4,15 +4,18 @@
 import { call, newKey } from '../../lib/api.js';
 import { ask } from '../../lib/dialog.js';
 import { t } from '../../lib/i18n.js';
+import { withCodeOf } from '../../lib/richtext/entities.js';
 import { ruleName } from '../../lib/words.js';
 import { loadTalk, settle } from '../../state/load.js';
 import { about, warn } from '../../lib/notice.js';
 import { cancelRequest, conclusively } from '../../state/outcome.js';
 import { itemsOf, session, state, talk } from '../../state/store.js';
-import { afterReplies, whenWritable } from '../../state/unsent.js';
+import { afterReplies, trackRequest, whenWritable } from '../../state/unsent.js';
 import { alertsAbout, customerName } from '../../state/alerts.js';
 import { beginAction } from '../../state/focus.js';
-import { addReply, discardReply, removeReply, updateReply } from '../../state/composer/changes.js';
+import {
+    addReply, countEdit, discardReply, removeReply, restoreReply, updateReply,
+} from '../../state/composer/changes.js';
 
 /** Describes a `confirm_text` problem. */
 export function ruleWarning(problem) {
@@ -60,6 +63,12 @@ async function reply(work, body, oldKey) {
         else work.apply(updateReply, key, { state: 'accepted', outbox });
         return { key };
     } catch (problem) {
+        const pending = work.state.replies.find((each) => each.key === key);
+        // The agent has taken it back, and `cancel` reports the outcome.
+        if (pending?.isCancelling || (!pending && !work.state.isErased)) {
+            work.apply(updateReply, key, { state: 'unknown', isInDoubt: true });
+            return { key };
+        }
         work.apply(updateReply, key, problem.isUncertain
             ? { state: 'unknown', problem, isInDoubt: true } : { state: 'refused', problem });
         if (problem.isUncertain && state.link === 'live') settle(one);
@@ -76,10 +85,15 @@ export async function answer(work, body, oldKey) {
     return reply(work, { ...body, confirm: true });
 }
 
-/** Edits the message at an API path, or without a body deletes it. */
-export const revise = (path, body) => conclusively(
-    { kind: body ? 'edit' : 'deletion', text: body?.text },
-    (key) => call(body ? 'PUT' : 'DELETE', path, body, { key }));
+/** Edits a session's message or note at an API path, or without a body deletes it. */
+export const revise = (id, path, body) => new Promise((resolve) => {
+    trackRequest(id, 'edit', (signal) => {
+        const result = conclusively({ kind: body ? 'edit' : 'deletion', text: body?.text, signal },
+            (key) => call(body ? 'PUT' : 'DELETE', path, body, { key, signal }));
+        resolve(result);
+        return result.then(() => true, () => false);
+    });
+});
 
 /** Removes a failed reply. True if it was not sent, and the agent may write it again. */
 export async function discard(work, pending) {
@@ -90,6 +104,24 @@ export async function discard(work, pending) {
         t('delivery.mayArrive.title'), t('delivery.mayArrive.text'), t('delivery.mayArrive.verb')));
     if (isGivenUp) work.apply(discardReply, pending.key);
     return isGivenUp;
+}
+
+/** Returns an unsent reply to the composer. Resolves to whether it did. */
+export async function takeBack(work, pending) {
+    work.apply(countEdit);
+    if (!await discard(work, pending)) return false;
+    const sent = { text: pending.text, entities: pending.entities ?? [] };
+    const reply = pending.original ? withCodeOf(sent, pending.original.text) : sent;
+    work.apply(restoreReply, { reply });
+    return true;
+}
+
+/** Takes back the replies that are on their way, the last one first so that none overtakes. */
+export function takeBackAll(work) {
+    for (const each of [...work.state.replies].reverse()) {
+        if (each.state === 'waiting') takeBack(work, each);
+        else if (each.state === 'posting') takeBack(work, { ...each, isInDoubt: true });
+    }
 }
 
 /** Sends a failed reply again, under a new key only if the old one can no longer take effect. */

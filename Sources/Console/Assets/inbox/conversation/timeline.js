@@ -3,7 +3,6 @@
 import { h, set } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { clock, day } from '../../lib/format.js';
-import { withCodeOf } from '../../lib/richtext/entities.js';
 import { withHiding } from './hiding.js';
 import { renderItem } from './kinds.js';
 import { canDelete, canSend, isBeforeUpgrade } from './obstacles.js';
@@ -14,12 +13,11 @@ import { alertNotLoaded, explain } from '../../lib/notice.js';
 import { brokenRow, guarded } from '../../lib/placeholder.js';
 import { albumsOf, isAnswerable, quoter } from './quotes.js';
 import { choicesFor } from './delivery.js';
-import { discard, sendAgain } from './sending.js';
+import { discard, sendAgain, takeBack } from './sending.js';
 import {
     changed, isWritable, itemsOf, session, state, unsentIn, workOn,
 } from '../../state/store.js';
 import { loadTranslation, translation } from '../translation/feature.js';
-import { countEdit, restoreReply } from '../../state/composer/changes.js';
 import { beginAction, compose } from '../../state/focus.js';
 
 /** Messages of one side within this time are drawn as one group. */
@@ -156,12 +154,7 @@ function pendingBubble({ pending, id }) {
     const isLocked = pending.isCancelling || (pending.isInDoubt && !isWritable());
     const edit = async () => {
         const action = beginAction();
-        work.apply(countEdit);
-        if (!await discard(work, pending)) return;
-        const sent = { text: pending.text, entities: pending.entities ?? [] };
-        const reply = pending.original ? withCodeOf(sent, pending.original.text) : sent;
-        work.apply(restoreReply, { reply });
-        if (action.isPrompt()) compose('reply');
+        if (await takeBack(work, pending) && action.isPrompt()) compose('reply');
     };
     return h(`li.message.ours.pending.${pending.state}`,
         h('div.bubble',

@@ -5,7 +5,8 @@ import { field, formDialog } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { tell } from '../../lib/notice.js';
-import { isMe, manages, project, state } from '../../state/store.js';
+import { isMe, manages, project, state, workOn } from '../../state/store.js';
+import { setHandover } from '../../state/composer/changes.js';
 import { noCandidateTexts, reasonTexts } from '../../lib/words.js';
 import { recipientPicker } from './recipients.js';
 
@@ -24,7 +25,11 @@ export function openTransfer(session, verb, send, late) {
     });
     const passes = h('input', { type: 'checkbox' });
     const passing = h('label.check', { hidden: true }, passes, t('transfer.passCustomer'));
-    const note = h('textarea', { rows: 2, maxlength: 500, dir: 'auto' });
+    const work = workOn(session.id);
+    const note = h('textarea', {
+        rows: 2, maxlength: 500, dir: 'auto', value: work.state.handover,
+        oninput: () => work.applyQuietly(setHandover, note.value),
+    });
     let warning = null;
     let mayPass = false;
 
@@ -49,7 +54,9 @@ export function openTransfer(session, verb, send, late) {
                     passCustomer: (!passing.hidden && passes.checked) || undefined,
                     remark: note.value.trim() || undefined, confirm: warning ? true : undefined,
                 }, node);
-                if (isDone) tell(doneText(name, to), { subject: session.id });
+                if (!isDone) return true;
+                work.apply(setHandover, '');
+                tell(doneText(name, to), { subject: session.id });
                 return true;
             } catch (problem) {
                 if (!node.open) throw problem;

@@ -9,7 +9,10 @@ import { editable, EMPTY, joined } from '../../lib/richtext/entities.js';
  * @typedef {{ ordinal: string, words: string }} Quote
  * @typedef {{ state: 'loading' | 'failed' | 'ready' }} Preview The translation of a reply.
  * @typedef {{ reply: FormattedText, quote: Quote | null, preview: Preview | null }} ReplyDraft
- * @typedef {{ key: string, kind: string, request?: { key: string } | null }} Attachment
+ * @typedef {{ key: string, kind: string, file: { name: string },
+ *     request?: { key: string } | null }} Attachment
+ * @typedef {'reply' | 'teamNote' | 'privateNote' | 'handover' | 'failedReply' | 'failedNote'} Kind
+ * @typedef {{ kind: Kind, text: string }} Draft
  *
  * @typedef {object} SendingState
  * @property {string} key The idempotency key.
@@ -27,6 +30,7 @@ import { editable, EMPTY, joined } from '../../lib/richtext/entities.js';
  * @property {Mode | null} mode Null until the agent has chosen a tab or typed.
  * @property {string} note
  * @property {boolean} isPrivate
+ * @property {string} handover The note in the transfer dialog.
  * @property {readonly Attachment[]} files
  * @property {FormattedText | null} caption The text of the running upload; null without an upload.
  * @property {readonly PendingReply[]} replies Sent, but not in the history yet.
@@ -50,8 +54,11 @@ import { editable, EMPTY, joined } from '../../lib/richtext/entities.js';
 export const BLANK = {
     mode: null, reply: EMPTY, quote: null, preview: null, note: '', isPrivate: false, files: [],
     caption: null, replies: [], notes: [], profileEdits: new Map(), stepsIn: false, edits: 0,
-    discards: 0, settledSuggestion: null, revision: null, isErased: false,
+    discards: 0, settledSuggestion: null, revision: null, handover: '', isErased: false,
 };
+
+/** The most characters of a note. */
+export const NOTE_LENGTH = 1_000;
 
 /**
  * Whether there is any text or file, beside the choice of a mode.
@@ -59,7 +66,24 @@ export const BLANK = {
  */
 export const hasContent = (work) => Boolean(work.reply.text || work.quote || work.note
     || work.files.length || work.replies.length || work.notes.length || work.profileEdits.size
-    || work.revision);
+    || work.revision || work.handover);
+
+/**
+ * The texts and files that go nowhere unless the agent acts.
+ * @type {(work: Work) => Draft[]}
+ */
+export function draftsOf({ reply, files, caption, note, isPrivate, handover, replies, notes }) {
+    const names = caption ? [] : files.map(({ file }) => `📎 ${file.name}`);
+    const failed = replies.filter(({ state }) => ['refused', 'unknown', 'lost'].includes(state));
+    /** @type {(kind: Kind, text: string) => Draft} */
+    const draft = (kind, text) => ({ kind, text: text.trim() });
+    return [
+        draft('reply', [reply.text, ...names].join('\n')),
+        draft(isPrivate ? 'privateNote' : 'teamNote', note), draft('handover', handover),
+        ...failed.map(({ text }) => draft('failedReply', text)),
+        ...notes.filter((each) => !each.isSaving).map(({ text }) => draft('failedNote', text)),
+    ].filter(({ text }) => text);
+}
 
 /** @type {Change} */
 export const erase = () => ({ ...BLANK, isErased: true });
@@ -100,6 +124,19 @@ export const typeReply = (work, reply) => ({ ...countEdit(work), mode: 'reply', 
 
 /** @type {Change<[string]>} */
 export const typeNote = (work, note) => ({ ...work, mode: 'note', note });
+
+/** @type {Change} */
+export const moveNoteToReply = (work) => typeReply(
+    clearNote(work), joined(work.reply, editable({ text: work.note.trim() })));
+
+/**
+ * The text is for a colleague, so the note is private only if a private one was begun.
+ * @type {Change}
+ */
+export const moveReplyToNote = (work) => ({
+    ...typeNote(clearReply(work), [work.note, work.reply.text.trim()].filter(Boolean).join('\n')),
+    isPrivate: work.isPrivate && Boolean(work.note),
+});
 
 /**
  * Puts a suggestion after what the agent has typed.
@@ -234,6 +271,9 @@ export function failNote(work, key, mayArrive) {
     const to = { isSaving: false, key: mayArrive ? key : `${key}r` };
     return { ...work, notes: updated(work.notes, [key], to) };
 }
+
+/** @type {Change<[string]>} */
+export const setHandover = (work, handover) => ({ ...work, handover });
 
 /** @type {Change<[Revision | null]>} */
 export const setRevision = (work, revision) => ({ ...work, revision });

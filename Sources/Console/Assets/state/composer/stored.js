@@ -11,6 +11,7 @@ import { joined } from '../../lib/richtext/entities.js';
  * @property {Work['quote']} [replyTo]
  * @property {Work['preview']} [preview]
  * @property {string} [about] The note's text.
+ * @property {string} [handover]
  * @property {Work['mode']} [mode]
  * @property {Work['revision']} [revision]
  * @property {boolean} [isPrivate]
@@ -34,13 +35,14 @@ export function toStored(work) {
     });
     const notes = work.notes.map(({ isSaving: _, ...note }) => note);
     const { text: draft, entities: draftEntities } = caption ? joined(caption, reply) : reply;
-    const hasText = draft || about || replyTo || pending.length || notes.length;
-    const { settledSuggestion, revision } = work;
+    const hasText = draft || about || replyTo || pending.length || notes.length || work.handover;
+    const { settledSuggestion, revision, handover } = work;
     if (!hasText && mode !== 'note' && !isPrivate && !settledSuggestion && !revision) return null;
     const preview = work.preview?.state === 'ready' ? work.preview : undefined;
     return {
         draft, draftEntities, about, replyTo, preview, mode, isPrivate, stepsIn, pending, notes,
         ...(settledSuggestion ? { settledSuggestion } : {}), ...(revision ? { revision } : {}),
+        ...(handover ? { handover } : {}),
     };
 }
 
@@ -59,6 +61,7 @@ export const loadDrafts = (work, stored) => ({
     stepsIn: work.stepsIn || Boolean(stored.stepsIn),
     settledSuggestion: stored.settledSuggestion ?? null,
     revision: stored.revision ?? null,
+    handover: stored.handover ?? '',
 });
 
 /**
