@@ -144,6 +144,21 @@ def test_the_agent_can_cancel_each_request_and_keeps_its_text(office):
         assert desk.is_active() and notes(desk) == []
 
 
+def test_what_is_typed_after_cancelling_is_for_that_customer(office):
+    desk = TwoSessions(office)
+    page = desk.page
+    for has_left in desk.cases(False, True):
+        upload_slowly(page)
+        button(page, "Unassign").click()
+        if has_left:
+            read_session(page, "Second One")
+        button(notices(page, "Waiting until"), "Cancel sending").click()
+        expect_open(page, "First One")
+        expect(reply_box(page)).to_have_js_property("value", "Your invoice")
+        expect(reply_box(page)).to_be_focused()
+        assert desk.is_active()
+
+
 def test_the_agent_can_stop_waiting_or_cancel_an_upload_alone(office):
     desk = TwoSessions(office)
     page = desk.page

@@ -119,7 +119,7 @@ export async function act(session, verb) {
         else if (verb === 'snooze') await snooze(session, checks);
         else if (verb === 'wake') await wake(session);
         else if (verb === 'complete' && isMine(session)) await complete(session, checks);
-        else if (DEFERRED.includes(verb)) actLater(session, verb, checks);
+        else if (DEFERRED.includes(verb)) await actLater(session, verb, checks);
         else await take(session, verb);
     } catch (problem) {
         refused(problem, verb, session);
@@ -372,10 +372,11 @@ async function complete(session, { seen, hasNews, afterUnsent }) {
  * Unassigns a session, returns it to the bot, or completes somebody else's. No request could undo
  * these.
  */
-function actLater(session, verb, checks) {
+async function actLater(session, verb, checks) {
     const { id, version, customer: { name } } = session;
     const { area } = state.route;
     const moveOn = moveOnFrom(session);
+    if (isSending(id)) await checks.afterUnsent();
     // New messages do not change the version, and neither an agent nor the bot would answer them.
     const { seen, hasNews } = verb === 'give-back' ? {} : checks;
     const isObsolete = () => Boolean(hasNews?.());
@@ -391,10 +392,8 @@ function actLater(session, verb, checks) {
         closeUndo();
         refused(problem, verb, session);
     };
-    // A request that fails during the delay stops the action too, and so does a new note.
-    const sent = checks.afterUnsent();
-    sent.catch((problem) => keep() && fail(problem));
-    const send = () => sent.then(() => checks.afterUnsent()).then(async () => {
+    // A note that is begun during the delay stops the action too.
+    const send = () => checks.afterUnsent().then(async () => {
         if (isObsolete()) throw newMessage();
         leaveIfHidden(id, await carryOut(session, verb, { seen }));
     }).catch(fail);

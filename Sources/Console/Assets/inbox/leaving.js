@@ -7,8 +7,8 @@ import { h } from '../lib/dom.js';
 import { concerning } from '../lib/erasure.js';
 import { t } from '../lib/i18n.js';
 import { progress } from '../lib/notice.js';
-import { compose } from '../state/focus.js';
-import { unsentIn, workOn } from '../state/store.js';
+import { compose, openSession } from '../state/focus.js';
+import { state, unsentIn, workOn } from '../state/store.js';
 import { afterSending, cancelRequests, unsentParts } from '../state/unsent.js';
 import { moveNoteToReply } from '../state/composer/changes.js';
 import { composerOf } from './composer/composer.js';
@@ -89,6 +89,8 @@ export async function afterRequests({ id, customer: { name } }, open) {
         const cancel = () => {
             cancelRequests(id);
             takeBackAll(workOn(id));
+            // The agent expects to go on with the text that returns.
+            if (id !== state.route.id) openSession(`#/mine/${id}`);
             reject(new Problem(0, { code: 'cancelled' }));
         };
         timer = window.setTimeout(() => {
