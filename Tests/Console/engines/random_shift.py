@@ -341,7 +341,12 @@ class Shift:
         self.tab.evaluate("() => Object.assign(shift, { holds: true, letGo: null })")
         self.click(".head .main", "Complete")
         # A message that has only just been drawn is refused without a request.
-        self.tab.wait("() => Boolean(shift.letGo || document.querySelector('.notice'))")
+        self.tab.wait("() => Boolean(shift.letGo || document.querySelector('.notice, dialog'))")
+        if self.has("dialog"):
+            # A reload has closed the transfer dialog, and its note is still a draft.
+            self.tab.expect("dialog .unsent strong", ["Note of a transfer that was not made"])
+            self.click("dialog footer button", "Complete anyway")
+            self.tab.wait("() => Boolean(shift.letGo)")
         self.send_as(self.user)
         self.tab.evaluate("() => { shift.holds = false; shift.letGo?.(); }")
         self.wait_for_text("#notices", "not completed")
