@@ -18,7 +18,7 @@ extension Workload {
         }
         let chat = Chat(project: project, user: customer(of: project, state))
         switch cluster.chance.number(0...99) {
-        case 0..<40: try customerActs(in: chat)
+        case 0..<40: try customerActs(in: chat, state)
         case 40..<52: try takeUpdates(project, state)
         case 52..<54: try changeWebhook(project)
         case 54..<62: try programCalls(in: chat, state)
@@ -108,7 +108,7 @@ extension Workload {
         return cluster.chance.happens(permille: 100) ? Self.forgettable : user
     }
 
-    private func customerActs(in chat: Chat) throws {
+    private func customerActs(in chat: Chat, _ state: RoutingState) throws {
         func message(_ text: Text, kind: Text = "text") -> InboundMessage {
             InboundMessage(
                 user: chat.user, name: "", messageID: nextMessageID, kind: kind, text: text)
@@ -123,15 +123,31 @@ extension Workload {
             content = .message(message("", kind: cluster.chance.pick(kinds)))
         case 5, 6:
             let id = cluster.chance.number(nextUpdate - 200...nextUpdate)
-            guard case .message(var earlier)? = sent[id]?.update.content else { return }
-            earlier.text = Self.correction
-            content = .edit(earlier)
+            // Few messages are withheld from the bot, so half of the edits look for one.
+            let withheld = id.isMultiple(of: 2) ? withheldEdit(chat.project, state) : nil
+            guard let edit = withheld ?? edit(ofUpdate: id) else { return }
+            content = edit
         case 7, 8:
             content = .unsupported(
                 kind: cluster.chance.pick(["message", "inline_query", "shipping_query"]))
         default: content = .message(message("hello"))
         }
         try receive(newUpdate(chat.project, content))
+    }
+
+    private func edit(ofUpdate id: Int64) -> InboundUpdate.Content? {
+        guard case .message(var earlier)? = sent[id]?.update.content else { return nil }
+        earlier.text = Self.correction
+        return .edit(earlier)
+    }
+
+    /// An edit of a recent message that the bot may not see, and that therefore asks for a person.
+    private func withheldEdit(_ project: ProjectID, _ state: RoutingState) -> InboundUpdate.Content?
+    {
+        (nextUpdate - 200...nextUpdate).lazy.compactMap(edit(ofUpdate:)).first {
+            let update = InboundUpdate(project: project, updateID: nextUpdate, content: $0)
+            return state.handoverCause(of: update) == .freeText
+        }
     }
 
     /// The program confirms some of its updates, or its webhook fails.

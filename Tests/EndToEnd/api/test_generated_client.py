@@ -17,7 +17,8 @@ PACKAGE = "roundhouse_client"
 PNG = b"\x89PNG\r\n\x1a\n" + bytes(range(256))
 # These reads need a browser's sign-in, a WebSocket or an identity provider.
 NOT_FOR_TOKENS = {
-    "listNotes", "listSignIns", "listTokens", "live", "ownPush", "ownTwoFactor", "ssoCallback"}
+    "listNotes", "listPersonalReplies", "listSignIns", "listTokens", "live", "ownPush",
+    "ownTwoFactor", "ssoCallback"}
 
 
 def documented(language):
