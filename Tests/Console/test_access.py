@@ -35,9 +35,11 @@ def test_typing_never_changes_a_session(desk):
     desk.keyboard.press("ArrowDown")
     expect(desk.locator(".session", has_text="First One")).to_be_focused()
     desk.keyboard.type("e, b")
+    # After a click in the conversation, typing goes on in its composer.
     desk.locator(".head h1").click()
-    desk.keyboard.type("just 1 sec?")
-    expect(reply_box(desk)).to_have_js_property("value", "Yes, sure")
+    desk.keyboard.type(", just 1 sec?")
+    expect(reply_box(desk)).to_have_js_property("value", "Yes, sure, just 1 sec?")
+    reply_box(desk).fill("")
     # A click on the session that is already open also leads to the composer.
     open_session(desk, "First One")
     expect(reply_box(desk)).to_be_focused()
