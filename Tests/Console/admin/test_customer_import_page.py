@@ -153,6 +153,38 @@ def test_a_workbook_without_a_known_opt_out_column_is_asked_about(office: Office
     assert [each["unsubscribedBy"] for each in listed["items"]] == [None, "import"]
 
 
+def test_a_text_gets_what_the_sheet_shows_and_a_number_keeps_its_digits(office: Office) -> None:
+    from workbooks import saved, workbook  # It needs openpyxl too.
+
+    book = workbook([
+        ["Telegram ID", "Tags", "Discount", "Credit", "Phone", "Since", "Level"],
+        [(584123456, "0.00E+00"), (1500, "#,##0"), (0.15, "0%"), (100 / 3, '0.00 "€"'),
+         (8613812345678, "0.00E+00"), (date(2026, 12, 1), "mmm-yy"), 2026],
+        [(612009871, '0,,"M"')]])
+    book.worksheets[0].merge_cells("G2:G3")
+    page = import_page(office)
+    choose(page, saved(book))
+    for name in ("Discount", "Credit", "Phone", "Since", "Level"):
+        page.get_by_label(f"Import {name} as").select_option(label="New field: Text")
+    first = page.get_by_role("row", name="584123456").last
+    expect(first).to_contain_text("15%33.33 €8613812345678Dec-262026")
+    page.get_by_label("Import Credit as").select_option(label="New field: Number")
+    page.get_by_label("Import Since as").select_option(label="New field: Date")
+    expect(first).to_contain_text("1 Dec 2026")
+    page.get_by_label("Which column marks an opt-out?").select_option("0")
+    button(page, "Import 2 customers").click()
+    expect(page.get_by_role("dialog").get_by_role("listitem")).to_contain_text(
+        'Row 2: the cell in "Phone" is imported as "8613812345678"')
+    button(page, "Import anyway").click()
+    expect(page.get_by_role("heading", name="Import finished")).to_be_focused()
+    listed = office.admin.get(f"/api/v1/projects/{office.project}/customers", order="id", fresh=1)
+    assert {each["id"]: (each["tags"], each["fields"]) for each in listed["items"]} == {
+        "584123456": (["1,500"], {
+            "discount": "15%", "credit": 33.3333333333333, "phone": "8613812345678",
+            "since": "2026-12-01", "level": "2026"}),
+        "612009871": ([], {"level": "2026"})}
+
+
 def test_unclear_files_are_explained_in_chinese_on_a_phone(office: Office) -> None:
     page = import_page(office, width=390, height=1500, locale="zh-CN")
     choose(page, "用户ID,姓名\n584123456,李雷\n".encode("gbk"))

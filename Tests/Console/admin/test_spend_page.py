@@ -1,5 +1,6 @@
 """Ad spend and exchange rates in the console, and their figures in the link report."""
 
+import re
 from datetime import UTC, datetime, timedelta
 
 import accessibility
@@ -63,7 +64,8 @@ def test_a_manager_enters_spend_and_rates_and_sees_the_return(office):
 
     page.get_by_role("link", name="Report", exact=True).click()
     expect(tile(page, "Return").first).to_have_text("≈ 2.00×")
-    expect(tile(page, "Net revenue")).to_have_text(["≈ 78.00 USD", "6,000 XTR"])
+    expect(tile(page, "Net revenue")).to_have_text(
+        ["≈ 78.00 USD", "Not compared: too little history6,000 XTR"])
     head, row = chart_csv(page, "revenue-day-USD")
     assert row[head.index("returns.net")] == "78.00"
     expect(chart(page, "revenue-day-USD")).to_contain_text("Ad spend")
@@ -212,6 +214,62 @@ def test_a_workbook_keeps_its_currencies_and_warns_of_rounding_and_hidden_rows(o
     button(page, "Import").click()
     expect(page.get_by_role("dialog").get_by_role("listitem")).to_contain_text(
         ["Row 3 is hidden", "is rounded"])
+
+
+def test_a_merged_campaign_has_all_its_days_and_a_merged_amount_counts_once(office):
+    days = [datetime.now(UTC).date() - timedelta(back) for back in range(7, 0, -1)]
+    book = workbook([["Date", "Campaign", "Cost (USD)"], *([day, "XMAS 2026", 10] for day in days),
+                     [days[0], (1, '"ad-"0'), "US$ 5.00"], [days[1]]])
+    for cells in ("B2:B8", "B9:B10", "C9:C10"):
+        book.active.merge_cells(cells)
+    page = open_page(office)
+    button(page, "Import spend").click()
+    choose(page, saved(book))
+    page.get_by_label("Link of XMAS 2026").select_option(label="<b>Ad")
+    expect(page.get_by_text("75.00 USD from")).to_contain_text("Entries: 7")
+    expect(page.locator(".import-warnings li")).to_have_text(
+        [re.compile("Row 9: the amount is merged across several days")])
+
+
+def monthly_report(code):
+    month = (datetime.now(UTC) - timedelta(40)).date().replace(day=1)
+    return month, saved(workbook([
+        ["Date", "Campaign", "Cost (USD)"], [(month, code), "ad-1", 3100],
+        [month + timedelta(4), "ad-1", 20], [(month, code), "ad-1"]]))
+
+
+def test_an_import_asks_about_dates_that_show_no_day(office):
+    page = open_page(office)
+    button(page, "Import spend").click()
+    question = page.get_by_label("Dates without a day")
+    for code, shown in (('yyyy"年"m"月"', "{0.year}年{0.month}月"), ("yyyy-mm", "{:%Y-%m}"),
+                        ("yyyy", "{:%Y}"), ("mmm-yy", "{:%b-%y}")):
+        month, file = monthly_report(code)
+        choose(page, file, f"{len(code)}.xlsx")
+        expect(page.get_by_text(f'Row 2 shows "{shown.format(month)}"')).to_be_visible()
+        expect(button(page, "Import")).to_be_disabled()
+    accessibility.check_both_themes(page, "spend-periods")
+    question.select_option("count")
+    expect(page.get_by_text("3,120.00 USD from")).to_be_visible()
+    question.select_option("skip")
+    expect(page.get_by_text("2 rows are skipped")).to_contain_text("lines 2, 4")
+    button(page, "Import").click()
+    expect(page.get_by_role("heading", name="Spend by link and day")).to_be_visible()
+    listed = office.admin.get(f"/api/v1/projects/{office.project}/spend")["items"]
+    assert [each["amount"] for each in listed] == ["20.00"]
+
+
+def test_the_question_about_dates_without_a_day_fits_a_phone_in_chinese(office):
+    office.add_agent("Ana", ("reply", "manage"))
+    office.admin.post("/api/v1/links", {"name": "Ad", "code": "ad-1", "project": office.project})
+    page = office.desk_of("Ana", at="#/admin/links/spend/import", locale="zh-CN", width=375,
+                          height=740)
+    choose(page, monthly_report('yyyy"年"m"月"')[1])
+    page.get_by_text("有些日期只显示月份或年份").scroll_into_view_if_needed()
+    accessibility.check_both_themes(page, "spend-periods-phone")
+    assert page.evaluate("document.querySelector('.content').scrollWidth") <= 375
+    page.get_by_label("只有月份或年份的日期").select_option(label="跳过这些行")
+    expect(button(page, "导入")).to_be_enabled()
 
 
 def test_chinese_headers_of_the_return_table_stay_low_on_a_phone(office):

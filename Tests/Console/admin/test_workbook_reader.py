@@ -2,6 +2,7 @@
 
 import csv
 import io
+import itertools
 import re
 import zipfile
 from datetime import date, datetime, time, timedelta
@@ -42,12 +43,29 @@ CELLS = [
     ('<b>王, "芳"</b> &amp;\n😀', "General", '<b>王, "芳"</b> &amp;\n😀'),
 ]
 
+NUMBERS = [0, 1, -1, 0.15, 100 / 3, -1234.567, 999.999, -0.001, 2.5, 1234567.891, 79161234567]
+NUMBER_FORMATS = [
+    "General", "0", "0.00", "#,##0", "0%", "0.00 %", '0"%"', '0.00 "€"', "[$$-409]#,##0.00",
+    r"#,##0.00\ [$€-407]", r"[$¥-804]#,##0.00;[Red]\-[$¥-804]#,##0.00", "#,##0.00_);(#,##0.00)",
+    '0.0;-0.0;"none"', "0;;", ";;;", "#.##", ".00", "0.0#", "000000", "0,000", "+0",
+    r"[<=9999999]###\-####;\(###\)\ ###\-####", '0,"K"', '0.0,,"M"', r'0\.0,"万"', '0"a;b"',
+    '[<0]"minus "0;0', 'General" pcs"', '"Yes";"Yes";"No"', '"ID "@', "0.00;@",
+    r'_("$"* #,##0.00_);_("$"* \(#,##0.00\);_("$"* "-"??_);_(@_)',
+]
+FRACTION_FORMATS = ["# ?/?", "# ??/??", "?/?", "# ?/4", '0 ?/8" in"']
+MOMENTS = [DAY, datetime(2026, 1, 5, 18), datetime(2000, 2, 29, 9, 5, 7, 250000)]
+DATE_FORMATS = [
+    "mm-dd-yy", "d/m/yy", "DD.MM.YYYY", "mmm-yy", "mmmm yyyy", "yyyy", 'yyyy"年"m"月"', "yyyy-mm",
+    "dddd, d mmm", "h:mm", "h:mm:ss AM/PM", "mm:ss.00", "m/d/yy h:mm", "[h]:mm", "[mm]:ss",
+    "[$-407]d. mmmm yyyy", "[$-419]d mmmm yyyy", "[$-804]aaaa", r"[$-F800]dddd\,\ mmmm\ dd\,\ yyyy",
+]
+
 
 @pytest.fixture
 def read(office):
     """Reads under the console's security policy, in a zone where a local date would be wrong."""
-    page = office.page(timezone_id="America/Los_Angeles")
-    return lambda file: read_with(page.evaluate, file)
+    page = office.page(timezone_id="America/Los_Angeles", locale="en-US")
+    return lambda file, **options: read_with(page.evaluate, file, **options)
 
 
 def rows(sheets):
@@ -56,7 +74,7 @@ def rows(sheets):
 
 
 def repacked(file, change, method=zipfile.ZIP_DEFLATED):
-    """`change` takes a part's name and text, and returns the new text."""
+    """`change` takes a part's name and text, and returns the new text or bytes."""
     result = io.BytesIO()
     with zipfile.ZipFile(io.BytesIO(file)) as old, zipfile.ZipFile(result, "w", method) as new:
         for name in old.namelist():
@@ -81,6 +99,36 @@ def test_values_do_not_depend_on_their_format(read, tmp_path, epoch):
     assert rows(read(libreoffice(tmp_path / "a.xlsx", "xlsx"))) == expected
     book.iso_dates = True
     assert rows(read(saved(book))) == expected
+
+
+def test_a_cell_shows_the_same_text_as_in_libreoffice(read, tmp_path):
+    cells = [(value, code) for values, codes in (
+        (NUMBERS, NUMBER_FORMATS), (NUMBERS[:-1], FRACTION_FORMATS), (MOMENTS, DATE_FORMATS),
+        (["Ana"], ['"Dr "@', '0;0;0;"<"@">"', ";;;", "0.00"]),
+    ) for code in codes for value in values]
+    book = workbook([cell, repr(cell)] for cell in cells)
+    book.save(tmp_path / "a.xlsx")
+    text = libreoffice(tmp_path / "a.xlsx", "csv:Text - txt - csv (StarCalc):44,34,76").decode()
+
+    def without_padding(table):
+        return [(name, " ".join(shown.split())) for shown, name in table]
+
+    expected = without_padding(csv.reader(io.StringIO(text)))
+    assert without_padding(rows(read(saved(book), as_shown=True))) == expected
+    book.iso_dates = True
+    assert without_padding(rows(read(saved(book), as_shown=True))) == expected
+
+
+def test_formats_that_depend_on_the_region_or_are_not_reproduced(office):
+    cells = [(1234.5, "#,##0.00"), (DAY, "mm-dd-yy"), (DAY, "mmm-yy"), (1.005, "0.00"),
+             (8613812345678, "0.00E+00"), (DAY, '[$-411]ggge"年"'), (12, "[DBNum1]0"),
+             (DAY, "[$-1070000]d/m/yyyy"), (79161234567, "d/m/yy")]
+    book = workbook([cells])
+    book.epoch = CALENDAR_MAC_1904
+    for locale, shown in (("de-DE", ["1.234,50", "14.12.2026", "Dez-26", "1,01"]),
+                          ("zh-CN", ["1,234.50", "2026/12/14", "Dec-26", "1.01"])):
+        sheets = read_with(office.page(locale=locale).evaluate, saved(book), as_shown=True)
+        assert rows(sheets) == [shown + ["unsupported"] * 5]
 
 
 @pytest.mark.parametrize(("locale", "language", "typed"), [
@@ -158,12 +206,50 @@ def test_only_visible_sheets_with_content_are_listed(read):
         {"name": "客户 & <b>", "csv": f"\n,a{',' * 25}\n\n\n{',' * 26}b\n"}]
 
 
-def test_a_merged_label_repeats_but_an_amount_counts_once(read):
-    book = workbook([["Title"], ["a", "Sale 1", "14.12.2026", 12.5, "12,50 €", "USD 3"], ["b"]])
-    for cells in ("A1:F1", *(f"{column}2:{column}3" for column in "BCDEF")):
+def test_a_merged_cell_repeats_in_the_first_column_of_each_row(read):
+    book = workbook([["Title"], ["a", "XMAS 2026", DAY, 12.5], ["b"]])
+    for cells in ("A1:E1", "B2:B3", "C2:C3", "D2:E3"):
         book.active.merge_cells(cells)
     assert read(saved(book))[0]["csv"] == (
-        'Title,,,,,\na,Sale 1,14.12.2026,12.5,"12,50 €",USD 3\nb,Sale 1,14.12.2026,,,\n')
+        "Title,,,\na,XMAS 2026,2026-12-14,12.5\nb,XMAS 2026,2026-12-14,12.5\n")
+
+
+@pytest.mark.parametrize("cell", [
+    '<c t="inlineStr"><v>584123456</v><is><t>584123456</t></is></c>',
+    '<c t="inlineStr"><is><r><t>584</t></r><r><t>123456</t></r></is><v>0</v></c>',
+    '<c t="inlineStr"><v>584123456</v></c>',
+    '<c t="str"><f>A2</f><v>584123456</v><is><t>584123456</t></is></c>',
+    "<c><v>584123456</v><is><t>584123456</t></is></c>",
+    "<c><v/><is><t>584123456</t></is></c>",
+    '<c t="inlineStr"><is><t>584123456</t><rPh sb="0" eb="9"><t>584123456</t></rPh></is></c>',
+    '<c t="inlineStr"><is><t>584123456</t><rPh><r><t>ゴ</t></r></rPh><phoneticPr/></is></c>',
+], ids=["both", "runs", "value", "formula", "number", "no-value", "phonetic", "phonetic-run"])
+def test_a_cell_with_several_texts_is_read_once(read, cell):
+    assert rows(read(with_rows(f"<row>{cell}</row>"))) == [["584123456"]]
+
+
+def test_parts_in_utf_16(read):
+    file = saved(workbook([n, "王芳😀", DAY] for n in range(2000)))
+    starts = ("\ufeff", "", "\n", '\ufeff<?xml version="1.0" encoding="UTF-16"?>',
+              '<?xml version="1.0" encoding="UTF-16"?>')
+    for encoding, start in itertools.product(("utf-16-le", "utf-16-be"), starts):
+        def encoded(_, text, encoding=encoding, start=start):
+            return (start + re.sub(r"^<\?xml.*?>\s*", "", text)).encode(encoding)
+
+        assert read(repacked(file, encoded)) == read(file), (encoding, start)
+    assert rows(read(file))[-1] == ["1999", "王芳😀", "2026-12-14"]
+
+
+def test_a_workbook_without_styles_or_with_the_state_show(read):
+    file = saved(workbook([[584123456, "Ana"]]))
+    unstyled = io.BytesIO()
+    with zipfile.ZipFile(io.BytesIO(file)) as old, zipfile.ZipFile(unstyled, "w") as new:
+        for name in set(old.namelist()) - {"xl/styles.xml"}:
+            new.writestr(name, old.read(name))
+    shown = repacked(file, lambda _, text: text.replace('state="visible"', 'state="show"'))
+    assert b'state="show"' in zipfile.ZipFile(io.BytesIO(shown)).read("xl/workbook.xml")
+    for each in (unstyled.getvalue(), shown):
+        assert rows(read(each)) == [["584123456", "Ana"]]
 
 
 def test_other_spellings_of_the_same_workbook(read, monkeypatch):

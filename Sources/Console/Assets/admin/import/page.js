@@ -6,6 +6,7 @@ import { field } from '../../lib/dialog.js';
 import { h, icon, loadStyles } from '../../lib/dom.js';
 import { has, loadTexts, t } from '../../lib/i18n.js';
 import { explain, retryButton } from '../../lib/notice.js';
+import { Unreadable } from '../../lib/workbook/limits.js';
 import { card, managedProjects, pageHead, projectFilter } from '../page.js';
 import { tablesIn } from './source.js';
 import { confirmWarnings, warningList } from './warnings.js';
@@ -14,6 +15,11 @@ await Promise.all([loadTexts('importing'), loadStyles('/assets/admin/import/impo
 
 /** How long sending and checking a file may take, in milliseconds. */
 const PREVIEW_TIMEOUT = 600_000;
+/** How often one preview may send a sheet. */
+const MAX_SHEET_ROUNDS = 3;
+/** What decides how a sheet's column is read. */
+const COLUMN_KEYS = ['number', 'header', 'target'];
+const TOO_LARGE = { code: 'invalid', field: 'file', body: { rule: 'limit' } };
 
 /**
  * The choices for one file. The import waits until its required controls are filled in.
@@ -22,6 +28,8 @@ const PREVIEW_TIMEOUT = 600_000;
  * @property {string} path The API route.
  * @property {HTMLElement} node
  * @property {(isSheet?: boolean) => Record<string, string>} query
+ * @property {(rows: import('./sheet.js').Rows, columns: API.ImportColumn[])
+ *     => {csv: string, warnings: API.ImportWarning[]}} readSheet
  * @property {(preview: Preview) => void} show Also gets a problem that lists the file's columns.
  * @property {(warning: API.ImportWarning) => boolean} [isAnswered] Such a warning is not shown.
  * @property {(preview: Preview, start: () => void) => HTMLElement} preview
@@ -35,7 +43,6 @@ const PREVIEW_TIMEOUT = 600_000;
  * @property {string} intro
  * @property {string} fileHint
  * @property {number} maxBytes
- * @property {boolean} [keepsCurrencies] Whether a workbook's currency formats are read.
  * @property {string} listName The name of the page that lists what was imported.
  * @property {string} listAddress
  * @property {(fault: string, line?: number) => string} [errorKey] Its own text for a fault such as
@@ -67,7 +74,10 @@ export function importPage(page, kind) {
     const content = h('div', form);
     /** @type {Awaited<ReturnType<typeof tablesIn>>} */
     let tables = [];
-    /** @type {(typeof tables[number] & {editor: Editor<Preview>}) | null} */
+    /**
+     * @type {(typeof tables[number] & {editor: Editor<Preview>, columns?: API.ImportColumn[]})
+     *     | null}
+     */
     let chosen = null;
     /** @type {ReturnType<Kind<Preview>['run']> | null} */
     let running = null;
@@ -87,8 +97,7 @@ export function importPage(page, kind) {
         offer([]);
         if (!file) return;
         status.textContent = t('importing.checking');
-        const found = await tablesIn(file, kind.maxBytes, kind.keepsCurrencies)
-            .catch((error) => String(error.message));
+        const found = await tablesIn(file, kind.maxBytes).catch((error) => String(error.message));
         if (file !== input.files[0] || !content.isConnected) return;
         if (typeof found === 'string') fail(found);
         else offer(found);
@@ -100,7 +109,6 @@ export function importPage(page, kind) {
         back.href = `${kind.listAddress}?project=${project}`;
         for (const part of [columns, preview, said, status]) part.replaceChildren();
         if (!table) return;
-        if (table.body.size > kind.maxBytes) return fail(t(errorKey('file.limit')));
         try {
             const editor = await kind.editor(project, check);
             if (mine !== turn) return;
@@ -150,6 +158,34 @@ export function importPage(page, kind) {
     }
 
     /**
+     * Requests a preview. How a sheet's cells are read depends on the columns that the server
+     * finds, so the sheet is sent again if that changes its text.
+     * @param {NonNullable<typeof chosen>} table
+     * @param {string} url
+     */
+    async function request(table, url) {
+        const { rows, editor } = table;
+        /** @param {Blob} [body] */
+        async function send(body) {
+            if (!body || body.size > kind.maxBytes) return { problem: TOO_LARGE };
+            return call('POST', `${url}&preview=1`, body, { timeout: PREVIEW_TIMEOUT })
+                .then((/** @type {{data: Preview}} */ { data }) => ({ data, body }),
+                    (/** @type {unknown} */ problem) => ({ problem }));
+        }
+        if (!rows) return send(table.body);
+        let sheet = editor.readSheet(rows, table.columns ?? []);
+        for (let round = 1; ; round++) {
+            const { csv } = sheet;
+            const result = await send(new Blob([csv]));
+            const [before, found] = [table.columns, (result.data ?? result.problem.body)?.columns];
+            const isNew = found && round < MAX_SHEET_ROUNDS
+                && JSON.stringify(found, COLUMN_KEYS) !== JSON.stringify(before, COLUMN_KEYS);
+            if (isNew) [table.columns, sheet] = [found, editor.readSheet(rows, found)];
+            if (sheet.csv === csv) return { ...result, ofCells: sheet.warnings };
+        }
+    }
+
+    /**
      * Shows the preview. Each one sends the whole file, so only one is requested at a time.
      * @returns {Promise<void>}
      */
@@ -161,13 +197,12 @@ export function importPage(page, kind) {
         preview.setAttribute('aria-busy', 'true');
         preview.querySelector('button.primary')?.setAttribute('disabled', '');
         if (isChecking) return;
-        const [mine, { body, editor, isSheet, warnings: ofSheet }] = [turn, chosen];
-        const query = Object.entries(editor.query(isSheet)).filter(([, value]) => value);
+        const [mine, { editor, rows, warnings: ofSheet }] = [turn, chosen];
+        const query = Object.entries(editor.query(Boolean(rows))).filter(([, value]) => value);
         const url = `${editor.path}?${new URLSearchParams(query)}`;
         isChecking = true;
-        const { data, problem } = await call('POST', `${url}&preview=1`, body,
-            { timeout: PREVIEW_TIMEOUT },
-        ).catch((/** @type {unknown} */ failure) => ({ problem: failure }));
+        const { data, problem, body, ofCells } = await request(chosen, url).catch((error) =>
+            ({ problem: error instanceof Unreadable ? TOO_LARGE : error }));
         isChecking = false;
         if (mine !== turn && chosen) return check();
         preview.removeAttribute('aria-busy');
@@ -179,7 +214,7 @@ export function importPage(page, kind) {
         }
         if (problem) return refuse(problem);
         status.textContent = 'rows' in data ? t('importing.rows', { count: data.rows }) : '';
-        const warnings = [...ofSheet ?? [], ...data.warnings ?? []]
+        const warnings = [...ofSheet ?? [], ...ofCells ?? [], ...data.warnings ?? []]
             .filter((warning) => !editor.isAnswered?.(warning));
         preview.replaceChildren(card(t('importing.step.preview'),
             warnings.length > 0 && warningList(warnings), editor.preview(data, () => {

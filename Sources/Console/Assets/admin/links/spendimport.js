@@ -14,6 +14,7 @@ import { campaignChooser, linkOptions } from './campaigns.js';
 import { totalChooser } from './possibletotals.js';
 import { currencyField } from './rates.js';
 import { dayName, linksOf } from './spend.js';
+import { spendSheet } from './spendsheet.js';
 
 await Promise.all([loadTexts('importing'), loadTexts('link'), loadTexts('spend')]);
 
@@ -22,16 +23,17 @@ await Promise.all([loadTexts('importing'), loadTexts('link'), loadTexts('spend')
 const MAX_FILE_BYTES = 8 << 20;
 const SAMPLE_ROWS = 5;
 
+/** @param {string} question What must be decided before there is a preview. */
+const undecided = (question) => h('div.import-start', h('p', { role: 'status' }, question),
+    h('button.primary', { type: 'button', disabled: true }, t('spend.import.verb')));
+
 /**
  * @param {Required<API.SpendResult>} result
  * @param {() => void} start
  */
 function preview(result, start) {
     if (result.undecidedRows > 0) {
-        return h('div.import-start',
-            h('p', { role: 'status' },
-                t('spend.totals.undecided', { count: result.undecidedRows })),
-            h('button.primary', { type: 'button', disabled: true }, t('spend.import.verb')));
+        return undecided(t('spend.totals.undecided', { count: result.undecidedRows }));
     }
     const { entries, changed, totals, sample, skippedRows, skippedLines } = result;
     const lines = skippedLines.join(', ') + (skippedRows > skippedLines.length ? ', …' : '');
@@ -65,6 +67,10 @@ async function editor(project, changed) {
         if (column) campaigns.forget();
         changed();
     });
+    const sheet = spendSheet((areRowsDifferent) => {
+        if (areRowsDifferent) campaigns.forget();
+        changed();
+    });
     const link = select([['', t('importing.fromFile')], ...linkOptions(links)], '',
         { name: 'link', onchange: changed });
     const currency = currencyField(t('spend.import.currency'), '');
@@ -75,7 +81,8 @@ async function editor(project, changed) {
         node: h('div.import-steps', chooser.node,
             h('div.import-controls', field(t('spend.import.link'), link), currency.node,
                 chooser.dateOrder, chooser.decimalMark),
-            campaigns.node, possibleTotals.node),
+            sheet.node, campaigns.node, possibleTotals.node),
+        readSheet: sheet.read,
         query: (isSheet) => ({
             ...chooser.query(), link: link.value, currency: currency.code(),
             campaignLinks: campaigns.query(), unknownLinks: 'skip', ...possibleTotals.query(),
@@ -87,7 +94,8 @@ async function editor(project, changed) {
             campaigns.show(result.campaigns);
             possibleTotals.show(result);
         },
-        preview,
+        preview: (result, start) => (sheet.isUndecided()
+            ? undecided(t('spend.periods.undecided')) : preview(result, start)),
     };
 }
 
@@ -111,7 +119,7 @@ function run({ url, body }, listAddress) {
 /** @param {HTMLElement} page */
 export const openImport = (page) => importPage(page, {
     title: t('spend.import.title'), intro: t('spend.import.intro'),
-    fileHint: t('spend.import.fileHint'), maxBytes: MAX_FILE_BYTES, keepsCurrencies: true,
+    fileHint: t('spend.import.fileHint'), maxBytes: MAX_FILE_BYTES,
     listName: t('link.tab.spend'), listAddress: '#/admin/links/spend',
     // Without a line, the fault is in the typed currency.
     errorKey: (fault, line) => (fault.startsWith('currency') && !line

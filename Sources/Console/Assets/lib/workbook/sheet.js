@@ -1,7 +1,8 @@
-// Turns the cells of one worksheet into CSV.
+// Reads the cells of one worksheet.
 
+import { detailsOf } from './cell.js';
 import { Unreadable } from './limits.js';
-import { formatOf, numberText, shortDate } from './numbers.js';
+import { daysOf, isNumber, numberText, shortDate } from './numbers.js';
 import { readXML } from './xml.js';
 
 /** The size of a sheet in the file format. */
@@ -9,24 +10,24 @@ const MAX_ROWS = 1048576;
 const MAX_COLUMNS = 16384;
 /** Stands for a formula that was saved without its result, in the style of `#DIV/0!`. */
 const UNCALCULATED = '#UNCALCULATED!';
-const GENERAL = formatOf(0);
-const UNIT = String.raw`(?:[A-Z]{0,2}\p{Sc}|[A-Z]{3,4}|\p{Lo}{1,2}|\p{L}{1,3}\.|zł|Kč|kr|руб|грн)`;
-/** A number, perhaps with a currency, but not a date such as 28.12.2026. */
-const AMOUNT = new RegExp(
-    String.raw`^(?!\d+\.\d\d?\.\d+$)-?${UNIT}?-?[\d\s.,'’]+${UNIT}?$`, 'u');
 
 /**
  * What the sheets of a workbook share.
  * @typedef {object} Book
  * @property {string[]} strings
- * @property {import('./numbers.js').Format[]} formats By the index of a cell's style.
+ * @property {(import('./format.js').Format | undefined)[]} formats By the index of a cell's style.
  * @property {boolean} isFrom1904
- * @property {boolean} keepsCurrencies Whether a number is followed by the currency of its format.
  * @property {boolean} needsCalculation Whether the file asks to be calculated when it is opened.
  * @property {import('./limits.js').Budget} characters What is left for the CSV.
  */
 
-/** @typedef {{type: string, style: number, value?: string, hasFormula?: boolean}} Cell */
+/** @typedef {import('./cell.js').Cell} Cell */
+
+/**
+ * A cell as the file has it. Some programs write both a value and inline text.
+ * @typedef {{type: string, style: number, value?: string, inline?: string, hasFormula?: boolean}}
+ *     StoredCell
+ */
 
 /**
  * Restores the characters that a workbook stores as `_x000D_`, for example.
@@ -37,9 +38,9 @@ export const unescaped = (text) => text.replace(
 
 /**
  * Whether an element is part of a string's text, and not of its pronunciation.
- * @type {(name: string, parent?: string) => boolean}
+ * @type {(name: string, ancestors: string[]) => boolean}
  */
-export const isTextRun = (name, parent) => name === 't' && parent !== 'rPh';
+export const isTextRun = (name, ancestors) => name === 't' && !ancestors.includes('rPh');
 
 /** @param {string} [value] */
 export const isTrue = (value) => value === '1' || value === 'true';
@@ -57,71 +58,80 @@ function position(reference) {
 }
 
 /**
- * @param {Cell} cell
+ * @param {StoredCell} cell
  * @param {Book} book
+ * @returns {Cell}
  */
-function cellText({ type, style, value, hasFormula }, book) {
-    if (value !== undefined && (type === 'str' || type === 'inlineStr')) return unescaped(value);
+function cellOf({ type, style, value: given, inline, hasFormula }, book) {
+    const format = book.formats[style];
+    /** @param {string} value */
+    const text = (value) => (format?.forText ? { value, format } : value);
+    const value = (type === 'inlineStr' && inline) || (given ?? inline);
+    if (value !== undefined && (type === 'str' || type === 'inlineStr')) {
+        return text(unescaped(value));
+    }
     const stored = value?.trim();
     // XlsxWriter saves 0 as the result of every formula.
     if (hasFormula && (!stored || (stored === '0' && type === 'n' && book.needsCalculation))) {
         return UNCALCULATED;
     }
     if (type === 'e') return stored || '#VALUE!';
-    if (!stored) return '';
+    if (!stored) return inline ? text(unescaped(inline)) : '';
     if (type === 'b') return isTrue(stored) ? 'TRUE' : 'FALSE';
-    if (type === 'd') return shortDate(stored);
-    if (type !== 's') {
-        const format = book.formats[style] ?? GENERAL;
-        const text = numberText(stored, format, book.isFrom1904);
-        return book.keepsCurrencies && format.currency ? `${text} ${format.currency}` : text;
+    if (type === 's') {
+        const shared = given === undefined ? unescaped(stored) : book.strings[Number(stored)];
+        if (shared === undefined) throw new Unreadable('damaged');
+        return text(shared);
     }
-    const shared = book.strings[Number(stored)];
-    if (shared === undefined) throw new Unreadable('damaged');
-    return shared;
+    if (type === 'd') {
+        const [value, number] = [shortDate(stored), String(daysOf(stored))];
+        return format && isNumber(number) ? { value, format, number } : value;
+    }
+    if (!isNumber(stored)) return stored;
+    const { isFrom1904 } = book;
+    const plain = numberText(stored, format, isFrom1904);
+    return format ? { value: plain, format, number: stored, isFrom1904 } : plain;
 }
 
 /**
- * Gives each row of a merged range its label or date, in the first column. An amount stays in the
- * first row, so that it counts once. Values that the range hides are dropped.
- * @param {string[][]} rows
+ * Gives each row of a merged range its cell, in the first column. Values that the range hides are
+ * dropped.
+ * @param {Cell[][]} rows
  * @param {string} range
  * @param {Book} book
  */
 function merge(rows, range, book) {
     const corners = range.split(':').map(position);
     const [[top, left], [bottom, right] = corners[0]] = corners;
-    const text = rows[top]?.[left] ?? '';
-    const repeated = AMOUNT.test(text.trim()) ? '' : text;
+    const first = rows[top]?.[left];
+    const repeated = { ...detailsOf(first), mergedFrom: top };
     for (let row = top; row <= bottom && row < rows.length; row++) {
-        book.characters.spend(repeated.length + Math.abs(right - left) + 1);
+        book.characters.spend(repeated.value.length + Math.abs(right - left) + 1);
         const cells = rows[row]?.fill('', left, right + 1);
-        if (cells && text) cells[left] = row === top ? text : repeated;
+        if (cells && first) cells[left] = row === top ? first : repeated;
     }
 }
 
-/** Also quotes the other separators that the server tries. */
-const quoted = (text = '') =>
-    (/[",;|\t\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text);
-
 /**
- * A sheet with one record for each row, from row 1. It is empty if no cell has content.
- * `hiddenRows` has the numbers of the rows with content that are hidden or filtered out.
+ * A sheet's rows, from row 1. There are none if no cell has content. `hiddenRows` has the indexes
+ * of the rows with content that are hidden or filtered out.
  * @param {AsyncIterable<string>} xml
  * @param {Book} book
  */
 export async function readSheet(xml, book) {
-    /** @type {string[][]} Empty rows and cells are holes. */
+    /** @type {Cell[][]} Empty rows and cells are holes. */
     const rows = [];
     /** @type {Set<number>} */
     const hiddenRows = new Set();
     let isHidden = false;
-    /** @type {Cell} */
+    /** @type {StoredCell} */
     let cell = { type: 'n', style: 0 };
     let [row, column, width, filledRows] = [-1, -1, 0, 0];
 
-    /** @param {string} text */
-    function put(text) {
+    /** @param {Cell} content */
+    function put(content) {
+        const { value: text } = detailsOf(content);
+        if (!text.trim()) return;
         if (!(Number.isInteger(row) && row >= 0 && row < MAX_ROWS && column < MAX_COLUMNS)) {
             throw new Unreadable('damaged');
         }
@@ -129,8 +139,8 @@ export async function readSheet(xml, book) {
         if (!rows[row]) [rows[row], filledRows] = [[], filledRows + 1];
         width = Math.max(width, column + 1);
         book.characters.spend(text.length + filledRows * width - separators);
-        rows[row][column] = text;
-        if (isHidden) hiddenRows.add(row + 1);
+        rows[row][column] = content;
+        if (isHidden) hiddenRows.add(row);
     }
 
     await readXML(xml, {
@@ -145,20 +155,13 @@ export async function readSheet(xml, book) {
                 merge(rows, ref, book);
             }
         },
-        close(name, text, parent) {
-            if (name === 'v' || isTextRun(name, parent)) {
-                cell.value = (cell.value ?? '') + text;
-            } else if (name === 'f') {
-                cell.hasFormula = true;
-            } else if (name === 'c' && parent === 'row') {
-                const content = cellText(cell, book);
-                if (content.trim()) put(content);
-            }
+        close(name, text, ancestors) {
+            if (name === 'v') cell.value = text;
+            else if (isTextRun(name, ancestors)) cell.inline = (cell.inline ?? '') + text;
+            else if (name === 'f') cell.hasFormula = true;
+            else if (name === 'c' && ancestors.at(-1) === 'row') put(cellOf(cell, book));
         },
     });
     book.characters.spend(rows.length - filledRows);
-    const csv = Array.from(rows, (cells) => (cells
-        ? `${Array.from(cells, quoted).join(',')}${','.repeat(width - cells.length)}\n`
-        : '\n')).join('');
-    return hiddenRows.size > 0 ? { csv, hiddenRows: [...hiddenRows] } : { csv };
+    return { rows, hiddenRows: [...hiddenRows] };
 }

@@ -1,8 +1,8 @@
 // Reads an .xlsx workbook in the browser, so that it can be imported as CSV.
 
 import { loadTexts, t } from '../i18n.js';
+import { formatOf } from './format.js';
 import { Budget, MAX_CSV_CHARACTERS, MAX_FILE_BYTES, MIB, Unreadable } from './limits.js';
-import { formatOf } from './numbers.js';
 import { isTextRun, isTrue, readSheet, unescaped } from './sheet.js';
 import { readXML } from './xml.js';
 import { Zip } from './zip.js';
@@ -63,8 +63,8 @@ async function readStrings(xml) {
     const strings = [];
     let runs = '';
     await readXML(xml, {
-        close(name, text, parent) {
-            if (isTextRun(name, parent)) runs += text;
+        close(name, text, ancestors) {
+            if (isTextRun(name, ancestors)) runs += text;
             if (name !== 'si') return;
             strings.push(unescaped(runs));
             runs = '';
@@ -85,7 +85,8 @@ async function readFormats(xml) {
             if (name === 'xf' && parent === 'cellXfs') ids.push(Number(numFmtId));
         },
     });
-    return ids.map((id) => formatOf(id, codes.get(id)));
+    const formats = new Map([...new Set(ids)].map((id) => [id, formatOf(id, codes.get(id))]));
+    return ids.map((id) => formats.get(id));
 }
 
 /**
@@ -98,9 +99,9 @@ async function readContents(xml) {
     const settings = { isFrom1904: false, needsCalculation: false };
     await readXML(xml, {
         open(name, attributes, parent) {
-            const { state = 'visible', date1904, fullCalcOnLoad } = attributes;
+            const { state = '', date1904, fullCalcOnLoad } = attributes;
             if (!parent && name !== 'workbook') throw new Unreadable('otherFormat');
-            if (parent === 'sheets' && state === 'visible') visible.push(attributes);
+            if (parent === 'sheets' && !/hidden/i.test(state)) visible.push(attributes);
             if (name === 'workbookPr') settings.isFrom1904 ||= isTrue(date1904);
             if (name === 'calcPr') settings.needsCalculation = isTrue(fullCalcOnLoad);
         },
@@ -108,20 +109,17 @@ async function readContents(xml) {
     return { visible, settings };
 }
 
-/**
- * @param {Zip} zip
- * @param {boolean} keepsCurrencies
- */
-async function readSheets(zip, keepsCurrencies) {
+/** @param {Zip} zip */
+async function readSheets(zip) {
     const main = (await relatedParts(zip, '/')).find(({ type }) => type === 'officeDocument');
     if (!main || main.path.endsWith('.bin')) throw new Unreadable('otherFormat');
     const { visible, settings } = await readContents(zip.text(main.path));
     const parts = await relatedParts(zip, main.path);
-    const strings = parts.find(({ type }) => type === 'sharedStrings');
-    const styles = parts.find(({ type }) => type === 'styles');
+    const [strings, styles] = ['sharedStrings', 'styles'].map((wanted) =>
+        parts.find(({ type, path }) => type === wanted && zip.has(path)));
     const book = {
-        ...settings, keepsCurrencies,
-        strings: strings && zip.has(strings.path) ? await readStrings(zip.text(strings.path)) : [],
+        ...settings,
+        strings: strings ? await readStrings(zip.text(strings.path)) : [],
         formats: styles ? await readFormats(zip.text(styles.path)) : [],
         characters: new Budget(MAX_CSV_CHARACTERS),
     };
@@ -131,22 +129,20 @@ async function readSheets(zip, keepsCurrencies) {
         if (!part) throw new Unreadable('damaged');
         if (part.type !== 'worksheet') continue;
         const sheet = await readSheet(zip.text(part.path), book);
-        if (sheet.csv) sheets.push({ name: unescaped(name), ...sheet });
+        if (sheet.rows.length > 0) sheets.push({ name: unescaped(name), ...sheet });
     }
     if (sheets.length === 0) throw new Unreadable('empty');
     return sheets;
 }
 
 /**
- * The visible sheets that have content, at least one, as comma-separated text. Otherwise throws an
- * error whose message is for the user.
+ * The visible sheets that have content, at least one. Otherwise throws an error whose message is
+ * for the user.
  * @param {Blob} file
- * @param {boolean} [keepsCurrencies] Whether a number is followed by the currency of its format.
- * @returns {Promise<{name: string, csv: string, hiddenRows?: number[]}[]>}
  */
-export async function readWorkbook(file, keepsCurrencies = false) {
+export async function readWorkbook(file) {
     try {
-        return await readSheets(await openArchive(file), keepsCurrencies);
+        return await readSheets(await openArchive(file));
     } catch (cause) {
         // The browser reports a wrong checksum, encoding or offset with errors of its own.
         const reason = cause instanceof Unreadable ? cause.reason : 'damaged';

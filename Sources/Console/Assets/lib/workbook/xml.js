@@ -19,7 +19,7 @@ const ENTITIES = { amp: '&', apos: "'", gt: '>', lt: '<', quot: '"' };
  * @typedef {Record<string, string | undefined>} Attributes
  * @typedef {object} Visitor
  * @property {(name: string, attributes: Attributes, parent?: string) => void} [open]
- * @property {(name: string, text: string, parent?: string) => void} [close]
+ * @property {(name: string, text: string, ancestors: string[]) => void} [close]
  *     `text` is the content of an element without children.
  */
 
@@ -72,7 +72,7 @@ export async function readXML(pieces, { open, close }) {
             }
             if (closes || isEmpty) {
                 if (path.pop() !== name) throw new Unreadable('damaged');
-                close?.(name, closes ? text : '', path.at(-1));
+                close?.(name, closes ? text : '', path);
             }
             text = '';
             isComplete = path.length === 0;

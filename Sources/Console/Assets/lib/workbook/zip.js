@@ -93,6 +93,15 @@ function* asGzip(view, { method, checksum, size, packedSize, offset }) {
     yield Uint8Array.from([checksum, size].flatMap((n) => [n, n >> 8, n >> 16, n >> 24]));
 }
 
+/**
+ * XML begins with a byte order mark or an ASCII character, whatever its declaration says.
+ * @param {Uint8Array} start
+ */
+function encodingOf([first, second]) {
+    if (first === 0xff || second === 0) return 'utf-16le';
+    return first === 0xfe || first === 0 ? 'utf-16be' : 'utf-8';
+}
+
 /** An archive whose paths ignore case, as those of a workbook do. */
 export class Zip {
     /** @param {ArrayBuffer} buffer */
@@ -108,7 +117,7 @@ export class Zip {
     }
 
     /**
-     * A UTF-8 file's text, in pieces.
+     * The text of an XML file in UTF-8 or UTF-16, in pieces.
      * @param {string} path
      */
     async* text(path) {
@@ -125,10 +134,11 @@ export class Zip {
             },
         });
         const reader = packed.pipeThrough(new DecompressionStream('gzip')).getReader();
-        const decoder = new TextDecoder('utf-8', { fatal: true });
+        let decoder;
         // The stated size may be false, and the browser compares it only at the end.
         for (let size = 0; size <= entry.size;) {
             const { done, value } = await reader.read();
+            decoder ??= new TextDecoder(encodingOf(value ?? []), { fatal: true });
             yield decoder.decode(value, { stream: !done });
             if (done) return;
             size += value.length;

@@ -3,9 +3,12 @@
 import { get } from '../../../lib/api.js';
 import { h } from '../../../lib/dom.js';
 import { loadTexts, t } from '../../../lib/i18n.js';
+import { shownText } from '../../../lib/workbook/cell.js';
+import { quoted } from '../../../lib/workbook/csv.js';
 import { project as projectOf } from '../../../state/store.js';
 import { columnChooser, columnName } from '../../import/columns.js';
 import { importPage } from '../../import/page.js';
+import { sheetText } from '../../import/sheet.js';
 import { keyFor } from '../../projects/keys.js';
 import { optOutEditor } from './optouts.js';
 import { previewOf } from './preview.js';
@@ -17,6 +20,8 @@ const MAX_FILE_BYTES = 64 << 20;
 const PARTS = ['telegramId', 'name', 'firstName', 'lastName', 'username', 'language', 'tags',
     'unsubscribed', 'subscribed', 'lastActiveAt'];
 const TYPES = ['text', 'number', 'date', 'choice', 'boolean', 'link'];
+/** The parts and types of fields that get a sheet's cells as it shows them. */
+const SHOWN = ['name', 'firstName', 'lastName', 'username', 'language', 'text', 'choice', 'link'];
 /** The target of a field that the import adds. */
 const NEW_FIELD = /^fields\.(\w+):(\w+)$/;
 
@@ -26,6 +31,12 @@ const group = (label, options) => options.length > 0 && h('optgroup', { label },
 
 /** @param {API.ImportColumn} column */
 const newKeyOf = ({ target }) => NEW_FIELD.exec(target)?.[1];
+
+/** @type {import('../../import/sheet.js').Reader} A number such as `1,500` is one tag. */
+function tagsIn(cell) {
+    const shown = shownText(cell);
+    return shown && cell.number ? quoted(shown) : shown;
+}
 
 /** @type {Parameters<typeof importPage<API.CustomerImportPreview>>[1]['editor']} */
 async function editor(project, changed) {
@@ -47,12 +58,19 @@ async function editor(project, changed) {
         ];
     }
 
-    /** @param {API.CustomerImportPreview} preview */
+    /** @param {{columns: API.ImportColumn[]}} preview */
     const filledFields = ({ columns }) => columns.flatMap((column) => {
         const [, key, type] = NEW_FIELD.exec(column.target) ?? [];
         return key ? { key, type, label: columnName(column).replace(/^fields\./, '') }
             : existing.filter((each) => `fields.${each.key}` === column.target);
     });
+
+    /** @param {API.ImportColumn} column */
+    function readerOf(column) {
+        if (column.target === 'tags') return tagsIn;
+        const [field] = filledFields({ columns: [column] });
+        return SHOWN.includes(field?.type ?? column.target) ? shownText : undefined;
+    }
 
     const chooser = columnChooser(targets, ['tags', 'unsubscribed', 'subscribed'], (column) => {
         if (column) optOuts.forget(column);
@@ -65,6 +83,7 @@ async function editor(project, changed) {
             h('div.import-controls', optOuts.question, chooser.dateOrder, chooser.decimalMark),
             optOuts.node),
         query: () => ({ ...chooser.query(), optOutValues: optOuts.query() }),
+        readSheet: (rows, columns) => sheetText(rows, columns, readerOf),
         isAnswered: optOuts.isAnswered,
         show(preview) {
             chooser.show(preview);
