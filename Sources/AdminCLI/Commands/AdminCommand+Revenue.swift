@@ -28,7 +28,11 @@ extension AdminCommand {
         let returns = hasSpend ? ["spend", "costPerLead", "costPerSale", "roas"] : []
         func cell(_ name: String, of returns: JSONValue?) -> String {
             let isConverted = returns?["converted"]?.elements?.contains { $0.string == name }
-            return (isConverted == true ? "~" : "") + (returns?[name]?.string ?? "-")
+            guard let value = returns?[name]?.string else { return "-" }
+            // Without exchange rates, each row is in the currency of its own spend.
+            let code = returns?["currency"]?.string ?? reporting
+            let unit = code == reporting || name == "roas" ? "" : " " + code
+            return (isConverted == true ? "~" : "") + value + unit
         }
         func cells(_ figures: JSONValue?) -> [String] {
             let revenue = figures?["revenue"]?.elements ?? []

@@ -15,7 +15,7 @@ package struct NamedRevenue: Sendable {
         for id in [project] + report.typeIDs.map(\.project) {
             types[id] = state.outcomeTypes(of: id)
         }
-        let hasFigures = report.total.count > 0 || !report.total.spend.isEmpty
+        let hasFigures = report.total.all.count > 0 || !report.total.all.spend.isEmpty
         guard hasFigures || types[project]?.types.isEmpty == false else { return nil }
         (self.report, self.project) = (report, project)
         links = report.links.map { row in
@@ -26,12 +26,11 @@ package struct NamedRevenue: Sendable {
         agents = report.agents.map { $0.key.map { state.named($0) } }
     }
 
-    /// The project's rates. Without any, spend can still be compared with revenue in its own
-    /// currency. Nil if there is neither.
-    fileprivate var rates: ExchangeRates? {
-        let spent = report.total.spend.keys.sorted()
-        let currency = report.currencies.first(where: spent.contains) ?? spent.first
-        return types[project]?.exchange ?? currency.map { ExchangeRates(to: $0) }
+    /// The project's rates. Without any, a row's spend can still be compared with revenue in its
+    /// own currency. Nil if the report has neither rates nor spend.
+    fileprivate func rates(for row: RevenueRow) -> ExchangeRates? {
+        types[project]?.exchange
+            ?? (row.all.spendCurrency ?? report.total.all.spendCurrency).map { .init(to: $0) }
     }
 
     /// Types of different projects, and a removed type and its successor, are merged by key.
@@ -51,7 +50,7 @@ package struct NamedRevenue: Sendable {
 
 extension RevenueReport {
     fileprivate var typeIDs: Set<RevenueSums.TypeID> {
-        Set(total.counts.keys).union(customers.keys)
+        Set(total.all.counts.keys).union(customers.keys)
     }
 }
 
@@ -125,10 +124,11 @@ extension API {
         var funnel: [Step]
 
         init(_ named: NamedRevenue) {
-            let (report, rates) = (named.report, named.rates)
+            let report = named.report
             var keys: [RevenueSums.TypeID: String] = [:]
-            for id in report.total.counts.keys { keys[id] = named.type(id).key.string }
-            func figures(_ sums: RevenueSums) -> Figures {
+            for id in report.total.all.counts.keys { keys[id] = named.type(id).key.string }
+            func figures(_ row: RevenueRow) -> Figures {
+                let sums = row.all
                 var figures = Figures()
                 for (id, count) in sums.counts {
                     figures.counts[keys[id] ?? "", default: 0] += count
@@ -142,7 +142,7 @@ extension API {
                             net: currency.decimal(amounts.net)))
                 }
                 figures.spend = sums.spend.isEmpty ? nil : SpendTotal.all(sums.spend)
-                figures.returns = rates.map { Returns(sums, $0) }
+                figures.returns = named.rates(for: row).map { Returns(row, $0) }
                 return figures
             }
             touch = report.touch.rawValue
@@ -161,7 +161,7 @@ extension API {
             days = report.days.map { OfDay(day: $0.key, figures: figures($0.value)) }
             weeks = report.weeks.map { OfWeek(week: $0.key, figures: figures($0.value)) }
             months = report.months.map { OfMonth(month: $0.key, figures: figures($0.value)) }
-            paid = report.paid.spend.isEmpty ? nil : figures(report.paid)
+            paid = report.total.all.spend.isEmpty ? nil : figures(RevenueRow(report.total.paid))
             funnel = named.listedTypes.filter { $0.kind != .refund }.map { type in
                 let parts = report.customers.filter { named.type($0.key).key == type.key }.values
                 let unidentified = parts.reduce(0) { $0 + $1.unidentified }

@@ -72,7 +72,8 @@ def test_costs_and_return_name_missing_rates_and_mark_converted_figures(shop):
     shop.spend("poster", "2026-01-05", "20")
     assert shop.returns()["ad"] == {
         "currency": "USD", "net": None, "spend": "100.00", "costPerLead": "100.00",
-        "costPerSale": "50.00", "roas": None, "converted": [], "missingRates": ["XTR"]}
+        "costPerSale": "50.00", "roas": None, "paidNet": None, "converted": [],
+        "missingRates": ["XTR"]}
 
     shop.admin.put(f"{shop.path}/outcome-types", RATES)
     found = shop.returns()
@@ -93,6 +94,17 @@ def test_costs_and_return_name_missing_rates_and_mark_converted_figures(shop):
     local_day = {"from": "2026-01-05T00:00:00-05:00", "to": "2026-01-06T00:00:00-05:00"}
     assert list(shop.returns(zone="America/New_York", **local_day)) == ["poster"]
     assert shop.returns(zone="America/New_York", to=local_day["from"]) == {}
+
+
+def test_a_free_link_raises_no_return(shop):
+    today = shop.record(shop.visit("ad"), "sale", "50", "USD")["at"][:10]
+    shop.record(shop.visit("mail"), "sale", "450", "USD")
+    shop.spend("ad", today, "100")
+    outcomes = shop.report()["outcomes"]
+    rows = [outcomes[name][0]["figures"] for name in ("days", "weeks", "months")]
+    for figures in (outcomes["total"], outcomes["attributed"], *rows):
+        assert [figures["returns"][name] for name in ("net", "paidNet", "roas", "costPerSale")] == [
+            "500.00", "50.00", "0.5000", "100.00"]
 
 
 def test_spend_and_returns_by_week_and_month(shop):

@@ -85,16 +85,16 @@ struct ClickScan: Sendable {
     /// not told apart.
     ///
     /// A visitor counts once, with the value of the click that counts, and again after a window
-    /// without a click. Links are told apart: a visitor counts once for each, as in the link's own
-    /// report.
+    /// without a click. Links and periods are told apart: a visitor counts once for each, as in its
+    /// own report.
     mutating func finish(windowMilliseconds: Int64) -> [(name: String, count: Count)] {
         visits.sort { ($0.fingerprint, $0.at) < ($1.fingerprint, $1.at) }
         for visit in uniqueVisits(windowMilliseconds, ofEachValue: false) {
             ClickScan.count(visit, in: &all)
-            guard property != .link, visit.value >= 0 else { continue }
+            guard property != .link, !isOverTime, visit.value >= 0 else { continue }
             ClickScan.count(visit, in: &counts[visit.value])
         }
-        if property == .link {
+        if property == .link || isOverTime {
             visits.sort { ($0.value, $0.fingerprint, $0.at) < ($1.value, $1.fingerprint, $1.at) }
             for visit in uniqueVisits(windowMilliseconds, ofEachValue: true) {
                 ClickScan.count(visit, in: &counts[visit.value])

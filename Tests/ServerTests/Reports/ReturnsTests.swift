@@ -22,27 +22,27 @@ import Wire
                     currency: Currency(outcome.code), agent: nil, link: nil, value: .none, count: 1,
                     units: outcome.units, at: 0))
         }
-        return API.RevenueSection.Returns(sums, ExchangeRates(to: dollar, [stars])).cells
-            .joined(separator: ",")
+        return API.RevenueSection.Returns(RevenueRow(sums), ExchangeRates(to: dollar, [stars]))
+            .cells.joined(separator: ",")
     }
 
     @Test func `Costs and return divide exactly, and nothing is divided by zero`() throws {
-        #expect(try cells([]) == "USD,0.00,100.00,,,0.0000,,")
+        #expect(try cells([]) == "USD,0.00,100.00,,,0.0000,,,0.00")
         let leads = (1...6).map { _ in
             (kind: OutcomeType.Kind.lead, units: Int128(0), code: Text(""))
         }
         #expect(
             try cells(leads + [(.sale, 30_000, "USD"), (.refund, 5_000, "USD")])
-                == "USD,250.00,100.00,16.67,100.00,2.5000,,")
-        #expect(try cells([(.refund, 5_000, "USD")]) == "USD,-50.00,100.00,,,-0.5000,,")
+                == "USD,250.00,100.00,16.67,100.00,2.5000,,,250.00")
+        #expect(try cells([(.refund, 5_000, "USD")]) == "USD,-50.00,100.00,,,-0.5000,,,-50.00")
     }
 
     @Test func `Only the figures that use a rate are marked`() throws {
-        #expect(try cells([(.sale, 500, "XTR")]) == "USD,6.50,100.00,,100.00,0.0650,net roas,")
+        #expect(try cells([(.sale, 500, "XTR")]) == "USD,6.50,100.00,,100.00,0.0650,net roas,,6.50")
     }
 
     @Test func `A missing rate is named, and leaves the figures that need it empty`() throws {
         #expect(
-            try cells([(.sale, 500, "USD"), (.sale, 500, "EUR")]) == "USD,,100.00,,50.00,,,EUR")
+            try cells([(.sale, 500, "USD"), (.sale, 500, "EUR")]) == "USD,,100.00,,50.00,,,EUR,")
     }
 }

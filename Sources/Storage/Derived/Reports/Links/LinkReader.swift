@@ -51,7 +51,7 @@ package struct LinkReader {
     /// All clicks.
     package func total() throws(StorageError) -> ClickCount {
         var total = try uncorrectedTotal(in: span)
-        try correct(.clicks) { _, _, change in total.unique += change }
+        try correct(.clicks) { _, change in total.unique += change }
         return total
     }
 
@@ -81,17 +81,25 @@ package struct LinkReader {
         return found
     }
 
-    /// The clicks in each of some ascending, disjoint periods. A unique click counts in its period.
+    /// The clicks in each of some ascending, disjoint periods, each counted as a range of its own.
     package func clicks(in periods: [Range<Int64>]) throws(StorageError) -> [ClickCount] {
+        let periods = periods.map { $0.clamped(to: span) }
         var counts: [ClickCount] = []
-        for period in periods { counts.append(try uncorrectedTotal(in: period.clamped(to: span))) }
-        try correct(.clicks) { _, at, change in
+        for period in periods { counts.append(try uncorrectedTotal(in: period)) }
+        func place(of at: Int64) -> Int? {
             var (low, high) = (0, periods.count)
             while low < high {
                 let middle = (low + high) / 2
                 if periods[middle].upperBound <= at { low = middle + 1 } else { high = middle }
             }
-            if low < periods.count, periods[low].contains(at) { counts[low].unique += change }
+            return low < periods.count && periods[low].contains(at) ? low : nil
+        }
+        try correctWindow(.clicks) { _, at, change in
+            if let place = place(of: at) { counts[place].unique += change }
+        }
+        try forEachRepeat(.clicks, gaps: 0..<hours, where: "at < ?4") { _, at, gap in
+            guard let place = place(of: at), at - gap < periods[place].lowerBound else { return }
+            counts[place].unique += 1
         }
         return counts
     }
@@ -129,7 +137,7 @@ package struct LinkReader {
         try read(kind, in: try widened(toLevel: kind.levels[0])) { value, count in
             groups[value.string, default: ClickCount()] += count
         }
-        try correct(kind) { value, _, change in
+        try correct(kind) { value, change in
             groups[value.string, default: ClickCount()].unique += change
         }
         return groups
@@ -175,29 +183,48 @@ package struct LinkReader {
         }
     }
 
-    /// Visits the value, the time and the change of `unique` for each click that `read` miscounts.
+    /// Visits the value and the change of `unique` for each click that `read` miscounts.
     private func correct(
+        _ kind: LinkCounters.Kind, _ visit: (Text, Int) -> Void
+    ) throws(StorageError) {
+        try correctWindow(kind) { value, _, change in visit(value, change) }
+        guard span.lowerBound > TimeBuckets.allTime.lowerBound else { return }
+        let returnsAcrossStart =
+            "at < min(?4, ?3 + (hours + 1) * \(VisitChain.hour)) AND at - \(columns(kind).gap) < ?3"
+        try forEachRepeat(kind, gaps: 0..<hours, where: returnsAcrossStart) { value, _, _ in
+            visit(value, 1)
+        }
+    }
+
+    /// Visits the value, the time and the change of `unique` for each click that the requested
+    /// window and the stored one count differently.
+    private func correctWindow(
         _ kind: LinkCounters.Kind, _ visit: (Text, Int64, Int) -> Void
     ) throws(StorageError) {
-        let (value, gap) = columns(kind)
-        let hour = VisitChain.hour
-        // One index range for each whole number of hours in the gap.
-        func each(_ gaps: Range<Int64>, _ condition: String, _ change: Int) throws(StorageError) {
-            guard !gaps.isEmpty else { return }
-            let query =
-                "WITH RECURSIVE gaps(hours) AS"
-                + " (VALUES(?5) UNION ALL SELECT hours + 1 FROM gaps WHERE hours + 1 < ?6)"
-                + " SELECT \(value), at FROM gaps CROSS JOIN link_clicks"
-                + " INDEXED BY link_clicks_by_\(gap) WHERE \(gap) >= 0 AND \(gap) / \(hour) = hours"
-                + " AND \(Self.inBounds) AND \(condition)"
-            try tables.sql.run(query, bounds(span) + [gaps.lowerBound, gaps.upperBound]) {
-                visit(Text($0.bytes(0)), $0.integer(1), change)
-            }
-        }
         let stored = VisitChain.windows[window]
-        try each(min(stored, hours)..<max(stored, hours), "at < ?4", hours < stored ? 1 : -1)
-        guard span.lowerBound > TimeBuckets.allTime.lowerBound else { return }
-        try each(0..<hours, "at < min(?4, ?3 + (hours + 1) * \(hour)) AND at - \(gap) < ?3", 1)
+        let gaps = min(stored, hours)..<max(stored, hours)
+        try forEachRepeat(kind, gaps: gaps, where: "at < ?4") { value, at, _ in
+            visit(value, at, hours < stored ? 1 : -1)
+        }
+    }
+
+    /// Visits the value, the time and the gap of the clicks whose gap has one of these numbers of
+    /// whole hours. Each number is one index range.
+    private func forEachRepeat(
+        _ kind: LinkCounters.Kind, gaps: Range<Int64>, where condition: String,
+        _ visit: (Text, _ at: Int64, _ gap: Int64) -> Void
+    ) throws(StorageError) {
+        guard !gaps.isEmpty else { return }
+        let (value, gap) = columns(kind)
+        let query =
+            "WITH RECURSIVE gaps(hours) AS"
+            + " (VALUES(?5) UNION ALL SELECT hours + 1 FROM gaps WHERE hours + 1 < ?6)"
+            + " SELECT \(value), at, \(gap) FROM gaps CROSS JOIN link_clicks"
+            + " INDEXED BY link_clicks_by_\(gap) WHERE \(gap) >= 0"
+            + " AND \(gap) / \(VisitChain.hour) = hours AND \(Self.inBounds) AND \(condition)"
+        try tables.sql.run(query, bounds(span) + [gaps.lowerBound, gaps.upperBound]) {
+            visit(Text($0.bytes(0)), $0.integer(1), $0.integer(2))
+        }
     }
 
     private func kept(in span: Range<Int64>) throws(StorageError) -> [KeptLinks.Row] {
