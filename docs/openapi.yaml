@@ -13557,6 +13557,8 @@ components:
           minimum: 0
           description: >-
             The number of human clicks with no other click by the same visitor in the preceding `uniqueHours`.
+            Clicks before the time range, or before the period of a row, are not considered. Periods can therefore add
+            up to more than the total.
         unidentified:
           type: integer
           minimum: 0
@@ -13695,8 +13697,8 @@ components:
           description: >-
             The outcomes by the property `by` of the credited click; empty without `by`. Values beyond the first 1,000
             are combined under `(rest)`. Outcomes appear under `(deleted)` once retention has deleted their click or
-            session, and under `(unattributed)` if they credit no link. For units of time, the groups are the newest
-            10,000 periods in which outcomes happened, in chronological order.
+            session, and under `(unattributed)` if they credit no link. By day, week or month, the groups equal
+            `days`, `weeks` or `months`. By hour, they are the newest 10,000 hours with outcomes, and have no spend.
           type: array
           items:
             type: object
@@ -14229,19 +14231,22 @@ components:
     Returns:
       type: object
       description: >-
-        Figures in the reporting currency, or in a currency of the spend if the project has none. They are decimal
+        Figures in the reporting currency, or in a currency of the row's spend if the project has none. They are decimal
         strings, rounded half away from zero. A figure is null if it needs a missing rate or would divide by zero, and
         all but `net` are null without spend. Present if the project has a reporting currency or the range has spend.
+        The costs and `roas` count only the outcomes of the links that have spend in the same row, so a day, week or
+        month has the figures of a report on that period alone.
       required: [currency, net, spend, costPerLead, costPerSale, roas, converted, missingRates]
       properties:
         currency: {type: string}
         net: {type: [string, 'null']}
+        paidNet: {type: [string, 'null'], description: The part of `net` that links with spend have earned.}
         spend: {type: [string, 'null']}
         costPerLead: {type: [string, 'null'], description: '`spend` divided by the outcomes of kind `lead`.'}
         costPerSale: {type: [string, 'null'], description: '`spend` divided by the outcomes of kind `sale`.'}
-        roas: {type: [string, 'null'], description: '`net` divided by `spend`, with four decimal places.'}
+        roas: {type: [string, 'null'], description: '`paidNet` divided by `spend`, with four decimal places.'}
         converted:
-          description: The figures that depend on an exchange rate.
+          description: The figures that depend on an exchange rate. `paidNet` is not listed.
           type: array
           items: {type: string, enum: [net, spend, costPerLead, costPerSale, roas]}
         missingRates: {type: array, items: {type: string}, description: The currencies that could not be converted.}
@@ -14579,6 +14584,32 @@ components:
         count: {type: integer, minimum: 0}
         median: {type: [number, 'null'], minimum: 0}
         p90: {type: [number, 'null'], minimum: 0}
+    BusinessLengths:
+      type: object
+      description: >-
+        The part of some durations in which the project was open, in seconds. `count`, `outside` and `unrecorded` add up
+        to the `count` of the same durations in clock time.
+      required: [count, median, p90, outside, unrecorded]
+      properties:
+        count: {type: integer, minimum: 0, description: The number of durations in `median` and `p90`.}
+        median: {type: [number, 'null'], minimum: 0}
+        p90: {type: [number, 'null'], minimum: 0}
+        outside: {type: integer, minimum: 0, description: The number that lay wholly outside business hours.}
+        unrecorded:
+          type: integer
+          minimum: 0
+          description: The number that began or ended while the project had no hours, or below feature level 7.
+    BusinessHoursTimes:
+      description: >-
+        `firstReply` and `resolution` without the time in which the project was closed, by the hours that applied then.
+        Present only if the project has business hours, or has such times from earlier ones. CSV files then have the
+        columns `businessFirstReplyMedian`, `businessFirstReplyP90`, `businessFirstReplyOutside` and
+        `businessFirstReplyUnrecorded`, and the same four for `businessResolution`.
+      type: object
+      required: [firstReply, resolution]
+      properties:
+        firstReply: {$ref: '#/components/schemas/BusinessLengths'}
+        resolution: {$ref: '#/components/schemas/BusinessLengths'}
     ReportGaps:
       description: |
         The reasons why a period is incomplete; empty if it is complete. Do not compute a change from an incomplete
@@ -14691,6 +14722,13 @@ components:
           description: >-
             The number of times a session returned to routing because its agent unassigned it, missed the first-reply
             timer, stayed offline or left the project.
+        missed:
+          type: integer
+          minimum: 0
+          description: >-
+            The part of `bounces` in which a timer took the session, because its agent did not reply, was offline or
+            away, or did not open it on a phone.
+        businessHours: {$ref: '#/components/schemas/BusinessHoursTimes'}
         replyTarget: {$ref: '#/components/schemas/ReplyTargetShare'}
         bot:
           $ref: '#/components/schemas/BotOutcomes'
@@ -14708,7 +14746,7 @@ components:
         to: {$ref: '#/components/schemas/Time'}
         interval: {type: string, enum: [hour, day, week, month]}
         whole: {type: boolean, description: As in `Numbers`.}
-        exactPercentiles: {type: boolean, description: As in `Numbers`.}
+        exactPercentiles: {type: boolean, description: True if the percentiles of every period are exact.}
         periods:
           description: Every period of the time range, oldest first. `Figures` defines the fields.
           type: array
@@ -14728,6 +14766,8 @@ components:
               handedOn: {type: integer, minimum: 0}
               received: {type: integer, minimum: 0}
               bounces: {type: integer, minimum: 0}
+              missed: {type: integer, minimum: 0}
+              businessHours: {$ref: '#/components/schemas/BusinessHoursTimes'}
               replyTarget: {$ref: '#/components/schemas/ReplyTargetShare'}
               bot: {$ref: '#/components/schemas/BotOutcomes'}
               gaps: {$ref: '#/components/schemas/ReportGaps'}
@@ -14738,7 +14778,7 @@ components:
               onlineSeconds:
                 type: integer
                 minimum: 0
-                description: The agent's online time, or the sum for the agents whom the project's statistics list.
+                description: The agent's online time, or the sum for the agents whom the period's statistics list.
     Numbers:
       type: object
       required: [index, project, from, to, whole, unassignedNow, all, before, alert, agents]
@@ -14758,6 +14798,7 @@ components:
           description: >-
             False if the time range has so many sessions that percentiles are approximate. Counts are always exact. See
             docs/reference/limits.md#reports.
+        hasBusinessHours: {type: boolean, description: Whether the project currently has business hours.}
         unassignedNow: {type: integer, minimum: 0, description: The number of sessions that are currently in the queue.}
         all: {$ref: '#/components/schemas/Figures', description: The statistics for the whole project.}
         before:

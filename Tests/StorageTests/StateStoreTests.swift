@@ -131,7 +131,7 @@ struct StateStoreTests {
         }
         let onDisk: [RowTable] = [
             .history, .click, .note, .onlineSpan, .revision, .purgeMark, .fileChunk, .keptTotals,
-            .evictedTags,
+            .evictedTags, .hours,
         ]
         let kept = Set(onDisk.map(\.rawValue))
         #expect(keys == model.rows.keys.filter { !kept.contains($0.table) }.sorted())

@@ -49,6 +49,9 @@ extension API {
             var handedOn: Int
             var received: Int
             var bounces: Int
+            var missed: Int
+            /// Only in a project that has or had business hours.
+            var businessHours: BusinessHours?
             /// Only in a project that has or had a target.
             var replyTarget: ReplyTarget?
             /// Only for a whole project that has or had a bot.
@@ -56,8 +59,9 @@ extension API {
 
             init(
                 _ figures: Routing.Numbers.Figures, sessions: Int, openNow: Int, past: Int64,
-                hasTargets: Bool
+                hasTargets: Bool, hasHours: Bool
             ) {
+                businessHours = hasHours ? BusinessHours(figures) : nil
                 replyTarget = hasTargets ? ReplyTarget(figures.targets) : nil
                 self.sessions = sessions
                 opened = figures.opened
@@ -77,6 +81,7 @@ extension API {
                 handedOn = figures.handedOn
                 received = figures.received
                 bounces = figures.bounces
+                missed = figures.missed
             }
         }
         struct OfAgent: Encodable {
@@ -109,6 +114,8 @@ extension API {
         var whole: Bool
         var gaps: [ReportGap]
         var exactPercentiles: Bool
+        /// Whether the project has business hours now.
+        var hasBusinessHours: Bool
         var unassignedNow: Int
         var all: Figures
         /// The previous period.
@@ -139,6 +146,8 @@ extension API.Numbers {
         whole = isWhole
         self.gaps = gaps
         let hasTargets = numbers.hasTargets || project.settings.replyTargetMilliseconds != nil
+        hasBusinessHours = project.settings.hours != nil
+        let hasHours = numbers.hasBusinessTimes || project.settings.hours != nil
         exactPercentiles = numbers.isExact
         unassignedNow = state.waitingCount(in: project.id)
         let past =
@@ -159,7 +168,7 @@ extension API.Numbers {
                 agent: state.named(id), isMember: members.contains(id),
                 figures: Figures(
                     figures, sessions: figures.assigned, openNow: openNow, past: past,
-                    hasTargets: hasTargets),
+                    hasTargets: hasTargets, hasHours: hasHours),
                 onlineSeconds: (numbers.online[id] ?? 0) / 1000,
                 lastSignIn: account?.lastSignIn?.text(in: zone),
                 isInactive: members.contains(id) && account?.isActive == true && isStale,
@@ -167,7 +176,7 @@ extension API.Numbers {
         }
         all = Figures(
             numbers.all, sessions: numbers.all.opened, openNow: open, past: past,
-            hasTargets: hasTargets)
+            hasTargets: hasTargets, hasHours: hasHours)
         if numbers.hasBot || state.hasBot(project.id) { all.bot = numbers.all.bot }
         before = Before(
             inTime: numbers.before.inTime, judged: numbers.before.judged,
@@ -197,6 +206,10 @@ extension API.Numbers {
             let added = [bot.columns, bot.cells] + agents.map { _ in bot.cells.map { _ in "" } }
             rows = zip(rows, added).map { $0 + $1 }
         }
+        let later = ([all] + agents.map(\.figures)).map {
+            ["\($0.missed)"] + ($0.businessHours?.cells ?? [])
+        }
+        rows = zip(rows, [["missed"] + (all.businessHours?.columns ?? [])] + later).map { $0 + $1 }
         rows = GapColumn.appended(to: rows, [gaps] + agents.map(\.gaps))
         return Array(rows.map { $0.joined(separator: ",") + "\r\n" }.joined().utf8)
     }

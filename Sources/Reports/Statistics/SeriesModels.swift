@@ -22,11 +22,14 @@ extension API {
             var handedOn: Int
             var received: Int
             var bounces: Int
+            var missed: Int
             var onlineSeconds: Int64
             /// Only in a project that has or had a target.
             var replyTarget: Numbers.ReplyTarget?
             /// Only for a whole project that has or had a bot.
             var bot: BotOutcomes?
+            /// Only in a project that has or had business hours.
+            var businessHours: Numbers.BusinessHours?
             var gaps: [ReportGap]
         }
         var index: String
@@ -48,7 +51,7 @@ extension API.NumberSeries {
     package init(
         index: String, _ series: Numbers.Series, project: API.Named, agent: AgentID?,
         interval: SeriesInterval, isWhole: Bool, gaps: [[ReportGap]], hasTarget: Bool,
-        hasBot: Bool = false, zone: Zone
+        hasBot: Bool = false, hasHours: Bool = false, zone: Zone
     ) {
         self.index = index
         self.project = project
@@ -67,10 +70,12 @@ extension API.NumberSeries {
                 successRate: figures.rate.value.map(API.Numbers.rounded), offline: figures.offline,
                 assignment: .init(figures.assignment), firstReply: .init(figures.firstReply),
                 resolution: .init(figures.resolution), handedOn: figures.handedOn,
-                received: figures.received, bounces: figures.bounces,
-                onlineSeconds: period.onlineMilliseconds / 1000,
+                received: figures.received, bounces: figures.bounces, missed: figures.missed,
+                onlineSeconds: period.onlineSeconds,
                 replyTarget: hasTargets ? .init(figures.targets) : nil,
-                bot: showsBot ? figures.bot : nil, gaps: gaps)
+                bot: showsBot ? figures.bot : nil,
+                businessHours: hasHours || series.hasBusinessTimes ? .init(figures) : nil,
+                gaps: gaps)
         }
         from = periods[0].from
         to = periods[periods.count - 1].to
@@ -85,7 +90,9 @@ extension API.NumberSeries {
             "resolutionMedian", "resolutionP90", "handedOn", "received", "bounces", "onlineSeconds",
         ]
         let target = periods[0].replyTarget == nil ? [] : API.Numbers.ReplyTarget.columns
-        let rows = [header + target + (periods[0].bot?.columns ?? [])] + periods.map(\.cells)
+        let later = ["missed"] + (periods[0].businessHours?.columns ?? [])
+        let columns = header + target + (periods[0].bot?.columns ?? []) + later
+        let rows = [columns] + periods.map(\.cells)
         return CSV.bytes(GapColumn.appended(to: rows, periods.map(\.gaps)))
     }
 }
@@ -99,6 +106,7 @@ extension API.NumberSeries.Period {
         cells += [assignment, firstReply, resolution].flatMap { [cell($0.median), cell($0.p90)] }
         cells += [handedOn, received, bounces].map { "\($0)" }
         cells.append("\(onlineSeconds)")
-        return cells + (replyTarget?.cells ?? []) + (bot?.cells ?? [])
+        cells += (replyTarget?.cells ?? []) + (bot?.cells ?? [])
+        return cells + ["\(missed)"] + (businessHours?.cells ?? [])
     }
 }

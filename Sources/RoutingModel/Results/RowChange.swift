@@ -230,4 +230,6 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case botTest = 247
     /// An account's own canned reply: (agent, reply).
     case personalReply = 248
+    /// The business hours that a project has had: (project, log index from which they applied).
+    case hours = 249
 }

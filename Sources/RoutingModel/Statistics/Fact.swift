@@ -42,6 +42,20 @@ public struct Fact: Hashable, Sendable {
         case botAlone
         /// A conversation began with the bot and was handed over. Dated at its start.
         case botReachedPerson
+        /// A timer took a session from an agent. It counts as `bounced` too.
+        case missed
+        /// The business hours in a `firstReply`.
+        case businessFirstReply
+        /// The business hours in an `agentFirstReply`. Not counted for the project.
+        case businessAgentFirstReply
+        /// The business hours in a `resolution`.
+        case businessResolution
+        /// A `firstReply` lay wholly outside business hours.
+        case firstReplyOutside
+        /// The same for an `agentFirstReply`. Not counted for the project.
+        case agentFirstReplyOutside
+        /// The same for a `resolution`.
+        case resolutionOutside
     }
 
     /// What is counted.

@@ -55,6 +55,19 @@ public struct Numbers: Sendable {
         }
     }
 
+    /// Durations that count only business hours.
+    public struct BusinessTimes: Hashable, Sendable {
+        /// Those in which the project was open.
+        public var times: Times
+        /// The number of those that lay wholly outside the hours.
+        public var outside: Int
+        /// A summary with these values.
+        public init(times: Times = Times(), outside: Int = 0) {
+            self.times = times
+            self.outside = outside
+        }
+    }
+
     /// What is counted of a project or of one agent.
     public struct Figures: Hashable, Sendable {
         /// Openings; for an agent, those that were first assigned to the agent.
@@ -74,6 +87,10 @@ public struct Numbers: Sendable {
         public var firstReply = Times()
         /// From an opening to its completion; one that was completed by itself, to the last answer.
         public var resolution = Times()
+        /// The same as `firstReply`, in business hours.
+        public var businessFirstReply = BusinessTimes()
+        /// The same as `resolution`, in business hours.
+        public var businessResolution = BusinessTimes()
         /// Sessions that were handed on; of an agent: by them.
         public var handedOn = 0
         /// Sessions that were handed on; of an agent: to them.
@@ -81,6 +98,8 @@ public struct Numbers: Sendable {
         /// Sessions that came back from an agent by being given back, left without an answer, or
         /// because the agent was gone or left.
         public var bounces = 0
+        /// The bounces in which a timer took the session from its agent.
+        public var missed = 0
         /// How long sessions were an agent's, added up over the sessions.
         public var ownedMilliseconds: Int64 = 0
         /// Replies within the target, of the waits that got one or ran out of time.
@@ -98,13 +117,13 @@ public struct Numbers: Sendable {
         public var span: Range<Int64>
         /// The figures of the project or of one agent.
         public var figures: Figures
-        /// The agents' online time, added up.
-        public var onlineMilliseconds: Int64
+        /// The agents' whole seconds of online time, added up.
+        public var onlineSeconds: Int64
         /// A period with these values.
-        public init(span: Range<Int64>, figures: Figures, onlineMilliseconds: Int64) {
+        public init(span: Range<Int64>, figures: Figures, onlineSeconds: Int64) {
             self.span = span
             self.figures = figures
-            self.onlineMilliseconds = onlineMilliseconds
+            self.onlineSeconds = onlineSeconds
         }
     }
 
@@ -116,10 +135,12 @@ public struct Numbers: Sendable {
         public var hasTargets = false
         /// Whether a conversation of the project ever began with the bot.
         public var hasBot = false
-        /// Whether percentiles are exact. Counts always are.
-        public let isExact: Bool
+        /// Whether a duration of the project was ever measured in business hours.
+        public var hasBusinessTimes = false
+        /// Whether the percentiles of every period are exact. Counts always are.
+        public var isExact = true
         /// An empty series.
-        public init(isExact: Bool) { self.isExact = isExact }
+        public init() {}
     }
 
     /// Of the whole project.
@@ -136,6 +157,8 @@ public struct Numbers: Sendable {
     public var hasTargets = false
     /// Whether a conversation of the project ever began with the bot.
     public var hasBot = false
+    /// Whether a duration of the project was ever measured in business hours.
+    public var hasBusinessTimes = false
     /// Whether percentiles are exact. Counts always are.
     public let isExact: Bool
 

@@ -1,19 +1,34 @@
 /// Derives the facts of one session from its history, oldest item first. The facts depend neither
 /// on the current time nor on the range of a report.
 public struct SessionFacts: Sendable {
+    private typealias Moment = HoursHistory.Moment
+    /// The kinds of fact for one duration: in clock time, in business hours, and outside them.
+    private typealias Kinds = (clock: Fact.Kind, open: Fact.Kind, outside: Fact.Kind)
+    /// A duration in clock time and, if hours are recorded for it, in business hours.
+    private struct Measured {
+        var clock: Fact
+        var business: Fact?
+
+        func append(to facts: inout [Fact]) {
+            facts.append(clock)
+            if let business { facts.append(business) }
+        }
+    }
     /// A customer's message that opened or reopened the session, or a handover from the bot.
     private struct Opening {
-        var at: LogTime
+        var start: Moment
+        var at: LogTime { start.at }
         /// It arrived outside business hours and was held.
         var isHeld: Bool
         var isAssigned = false
-        var lastAnswer: LogTime?
+        var lastAnswer: Moment?
         /// Dropped if an agent reopens the session.
-        var resolution: Fact?
+        var resolution: Measured?
     }
     private struct Ownership {
         var agent: AgentID
-        var since: LogTime
+        var start: Moment
+        var since: LogTime { start.at }
         var isAnswered = false
     }
 
@@ -39,6 +54,10 @@ public struct SessionFacts: Sendable {
     public private(set) var ratings: [RatingRecord] = []
     /// The ordinal of the next item.
     private var ordinal: Int64 = 0
+    /// The log index of the item that is being taken.
+    private var index: Int64 = 0
+    /// The project's business hours, which must be known up to the items that are taken next.
+    public var hours = HoursHistory()
 
     /// Starts with an empty history.
     public init() {}
@@ -52,7 +71,7 @@ public struct SessionFacts: Sendable {
         if let ownership { all.append(Fact(.began, at: ownership.since, agent: ownership.agent)) }
         if let botSince { all.append(Fact(.botAlone, at: botSince)) }
         guard let opening else { return all }
-        if let resolution = opening.resolution { all.append(resolution) }
+        opening.resolution?.append(to: &all)
         if !opening.isAssigned, !opening.isHeld { all.append(Fact(.waiting, at: opening.at)) }
         return all
     }
@@ -60,6 +79,7 @@ public struct SessionFacts: Sendable {
     /// Takes the next item.
     public mutating func take(_ item: HistoryItem) {
         let at = item.at
+        index = item.index
         defer { ordinal += 1 }
         if beganWithBot == nil, !item.isBroadcastCopy { beganWithBot = item.beginsWithBot }
         if let undo = undos.take(item), case .reopened(let agent) = item.what {
@@ -78,7 +98,7 @@ public struct SessionFacts: Sendable {
         case .handover(let handover): handOver(item, by: handover.by)
         case .returnedToBot:
             returned = (at, ownership?.agent)
-            complete(at, resolvedAt: at)
+            complete(at, resolvedAt: moment(at))
         case .botEnded: end(at)
         case .rating(let rating): ratings.take(rating, at: at, ordinal: ordinal)
         case .outcome, .translation: return
@@ -95,6 +115,7 @@ public struct SessionFacts: Sendable {
             assign(to: agent, isReceiving: true, at)
         case .gaveBack(let agent), .requeued(let agent), .rerouted(let agent, _):
             facts.append(Fact(.bounced, at: at, agent: agent))
+            if case .rerouted = item.what { facts.append(Fact(.missed, at: at, agent: agent)) }
             release(at)
             assign(item.decision, at)
         case .outbound(let outbound): answer(outbound.agent, at)
@@ -103,8 +124,8 @@ public struct SessionFacts: Sendable {
         case .replyTarget(let result):
             targets[result.since] = Fact(
                 result.isMet ? .targetMet : .targetMissed, at: result.since, agent: result.agent)
-        case .completed: complete(at, resolvedAt: at)
-        case .autoCompleted: complete(at, resolvedAt: opening?.lastAnswer ?? at)
+        case .completed: complete(at, resolvedAt: moment(at))
+        case .autoCompleted: complete(at, resolvedAt: opening?.lastAnswer ?? moment(at))
         case .snoozed, .woke: return
         case .barred(_, true): end(at)
         case .blocked(true): if ownership == nil { end(at) }
@@ -121,10 +142,23 @@ public struct SessionFacts: Sendable {
         Fact(kind, at: from, agent: agent, milliseconds: to.milliseconds - from.milliseconds)
     }
 
+    private func moment(_ at: LogTime) -> Moment { Moment(at: at, index: index) }
+
+    private func measure(_ kinds: Kinds, from: Moment, to: Moment, _ agent: AgentID?) -> Measured {
+        let business: Fact? =
+            switch hours.length(from: from, to: to) {
+            case nil: nil
+            case .open(let open): Fact(kinds.open, at: from.at, agent: agent, milliseconds: open)
+            case .outside: Fact(kinds.outside, at: from.at, agent: agent)
+            }
+        return Measured(
+            clock: Self.duration(kinds.clock, from: from.at, to: to.at, agent), business: business)
+    }
+
     private mutating func open(_ item: HistoryItem) {
         end(item.at)
         wasOpened = true
-        opening = Opening(at: item.at, isHeld: item.decision?.way == .held)
+        opening = Opening(start: moment(item.at), isHeld: item.decision?.way == .held)
         facts.append(Fact(.opened, at: item.at))
         assign(item.decision, item.at)
     }
@@ -156,7 +190,7 @@ public struct SessionFacts: Sendable {
 
     private mutating func assign(to agent: AgentID, isReceiving: Bool, _ at: LogTime) {
         release(at)
-        ownership = Ownership(agent: agent, since: at)
+        ownership = Ownership(agent: agent, start: moment(at))
         facts.append(Fact(.assigned, at: at, agent: agent))
         guard let opening, !opening.isAssigned else { return }
         self.opening?.isAssigned = true
@@ -175,22 +209,26 @@ public struct SessionFacts: Sendable {
         hasReply = true
         if let ownership, ownership.agent == agent, !ownership.isAnswered {
             self.ownership?.isAnswered = true
-            facts.append(Self.duration(.agentFirstReply, from: ownership.since, to: at, agent))
+            let kinds: Kinds = (.agentFirstReply, .businessAgentFirstReply, .agentFirstReplyOutside)
+            measure(kinds, from: ownership.start, to: moment(at), agent).append(to: &facts)
         }
         if let opening, opening.lastAnswer == nil {
-            facts.append(Self.duration(.firstReply, from: opening.at, to: at, nil))
+            let kinds: Kinds = (.firstReply, .businessFirstReply, .firstReplyOutside)
+            measure(kinds, from: opening.start, to: moment(at), nil).append(to: &facts)
         }
-        opening?.lastAnswer = at
+        let answer = moment(at)
+        opening?.lastAnswer = answer
     }
 
-    private mutating func complete(_ at: LogTime, resolvedAt: LogTime) {
+    private mutating func complete(_ at: LogTime, resolvedAt: Moment) {
         beforeCompletion = (facts.count, opening, ownership)
         let owner = ownership?.agent
         facts.append(Fact(.completed, at: at, agent: owner))
         release(at)
-        guard let opening, opening.isAssigned else { return end(resolvedAt) }
-        self.opening?.resolution = Self.duration(
-            .resolution, from: opening.at, to: resolvedAt, owner)
+        guard let opening, opening.isAssigned else { return end(resolvedAt.at) }
+        let kinds: Kinds = (.resolution, .businessResolution, .resolutionOutside)
+        let resolution = measure(kinds, from: opening.start, to: resolvedAt, owner)
+        self.opening?.resolution = resolution
     }
 
     private mutating func takeCompletionBack(
@@ -205,7 +243,7 @@ public struct SessionFacts: Sendable {
         case .withoutAssignment:
             guard ownership?.agent != agent else { return }
             release(at)
-            ownership = Ownership(agent: agent, since: at)
+            ownership = Ownership(agent: agent, start: moment(at))
         }
     }
 
@@ -213,7 +251,7 @@ public struct SessionFacts: Sendable {
     private mutating func end(_ at: LogTime) {
         release(at)
         guard let opening = opening.take() else { return }
-        if let resolution = opening.resolution { facts.append(resolution) }
+        opening.resolution?.append(to: &facts)
         let isLate = at.milliseconds - opening.at.milliseconds > Numbers.Limits.inTimeMilliseconds
         if isLate, !opening.isAssigned, !opening.isHeld {
             facts.append(Fact(.late, at: opening.at))

@@ -118,6 +118,14 @@ public struct OpenTimes: Hashable, Sendable {
         return index < spans.count && spans[index].from <= time
     }
 
+    /// For how many milliseconds it is open between two moments.
+    package func openMilliseconds(from start: LogTime, to time: LogTime) -> Int64 {
+        func overlap(_ from: LogTime, _ to: LogTime) -> Int64 {
+            max(0, min(to, time).milliseconds - max(from, start).milliseconds)
+        }
+        return spans.reduce(overlap(end, time)) { $0 + overlap($1.from, min($1.to, end)) }
+    }
+
     /// When it opens next; nil: it is open.
     public func opens(after time: LogTime) -> LogTime? {
         if isOpen(at: time) { return nil }

@@ -48,7 +48,7 @@ struct StatisticsHandlers: Handlers {
         let name = API.Named(id: "\(project.id)", name: project.settings.name.string)
         let coverage = CoverageQuery(.sessions, of: project, in: state, at: query.now)
         let hasTarget = project.settings.replyTargetMilliseconds != nil
-        let hasBot = state.hasBot(project.id)
+        let (hasBot, hasHours) = (state.hasBot(project.id), project.settings.hours != nil)
         call.readReport(withTotals: true, acceptsPartial: csv == nil) {
             store throws(StorageError) in
             let periods = interval.periods(of: query.span, in: zone)
@@ -60,7 +60,7 @@ struct StatisticsHandlers: Handlers {
                 API.NumberSeries(
                     index: index, found.0, project: name, agent: agent, interval: interval,
                     isWhole: isWhole, gaps: found.1, hasTarget: hasTarget, hasBot: hasBot,
-                    zone: zone)
+                    hasHours: hasHours, zone: zone)
             }
             guard let csv else { return call.respondLarge { JSON.encode(series()) } }
             call.respondLarge(contentType: CSV.contentType) { csv.prefix + series().csv }

@@ -142,12 +142,15 @@ final class IndexedWorld {
             let (scan, figures) = (world.scan(project, in: period), whole[number].figures)
             #expect(Row(figures, figures.opened) == Row(scan.all, isExact), "\(period)")
             #expect(figures.assigned == scan.agents.values.map(\.sessions).reduce(0, +))
-            let online = listed.map { world.online($0, in: period) }.reduce(0, +)
-            #expect(whole[number].onlineMilliseconds == online)
+            let seconds = { (agent: AgentID) in
+                members.contains(agent) || scan.agents[agent] != nil
+                    ? world.online(agent, in: period) / 1000 : 0
+            }
+            #expect(whole[number].onlineSeconds == listed.map(seconds).reduce(0, +))
             guard let agent else { continue }
             let mine = own[number].figures
             #expect(Row(mine, mine.assigned) == Row(scan.agents[agent] ?? .init(), isExact))
-            #expect(own[number].onlineMilliseconds == world.online(agent, in: period))
+            #expect(own[number].onlineSeconds == seconds(agent))
         }
     }
 
@@ -161,7 +164,7 @@ final class IndexedWorld {
             counts = [
                 sessions, found.completed, found.rate.inTime, found.rate.judged, found.offline,
                 found.handedOn, found.received, found.bounces, found.targets.inTime,
-                found.targets.judged,
+                found.targets.judged, found.missed,
             ]
             owned = found.ownedMilliseconds
             times = [found.assignment, found.firstReply, found.resolution]
@@ -171,7 +174,7 @@ final class IndexedWorld {
             counts = [
                 scan.sessions, scan.completed, scan.rate.inTime, scan.rate.judged, scan.offline,
                 scan.handedOn, scan.received, scan.bounces, scan.targets.inTime,
-                scan.targets.judged,
+                scan.targets.judged, scan.missed,
             ]
             owned = scan.ownedMilliseconds
             func shown(_ value: Int64) -> Int64 {

@@ -92,7 +92,8 @@ struct NumbersWalk: Sendable {
             numbers.countHandOver(from, to, at)
             give(to: to, isReceiving: item.decision?.choseReceiving ?? true, at, &numbers)
         case .gaveBack(let agent), .requeued(let agent), .rerouted(let agent, _):
-            numbers.countBounce(agent, at)
+            let isMissed = if case .rerouted = item.what { true } else { false }
+            numbers.countBounce(agent, at, isMissed: isMissed)
             release(at, &numbers)
             give(item.decision, at, &numbers)
         case .outbound(let outbound): answer(outbound.agent, at, &numbers)
@@ -253,9 +254,12 @@ extension ScannedNumbers {
         agents[to, default: .init()].received += 1
     }
 
-    fileprivate mutating func countBounce(_ agent: AgentID, _ at: LogTime) {
+    fileprivate mutating func countBounce(_ agent: AgentID, _ at: LogTime, isMissed: Bool) {
         guard span.contains(at) else { return }
         all.bounces += 1
         agents[agent, default: .init()].bounces += 1
+        guard isMissed else { return }
+        all.missed += 1
+        agents[agent, default: .init()].missed += 1
     }
 }

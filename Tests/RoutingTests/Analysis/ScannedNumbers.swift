@@ -25,6 +25,7 @@ struct ScannedNumbers {
         /// Sessions that came back from an agent by being given back, left without an answer, or
         /// because the agent was gone or left.
         var bounces = 0
+        var missed = 0
         /// How long sessions were an agent's, added up over the sessions.
         var ownedMilliseconds: Int64 = 0
         var targets = Numbers.Rate()

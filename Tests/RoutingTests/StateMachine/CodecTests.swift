@@ -90,6 +90,8 @@ import Wire
                     }
                 case .revision:
                     #expect(throws: WireError.self) { try RevisionMark(value: part) }
+                case .hours:
+                    #expect(throws: WireError.self) { try HoursRecord(value: part) }
                 case .onlineSpan:
                     #expect(throws: WireError.self) {
                         try OnlineSpan(from: key.minor, value: part)

@@ -72,6 +72,6 @@ import Wire
         #expect(found.agents.map { $0.lastSignIn == nil } == [true, false, false, false, true])
         let table = String(decoding: found.csv, as: UTF8.self).split(separator: "\r\n")
         #expect(
-            table.dropFirst(2).map { $0.hasSuffix(",true") } == [true, true, false, false, false])
+            table.dropFirst(2).map { $0.hasSuffix(",true,0") } == [true, true, false, false, false])
     }
 }

@@ -171,7 +171,7 @@ extension RowTable {
                 let token = try APIToken(id: APITokenID(row.major), value: row.value)
                 state.tokens[Text(token.tokenHash)] = token
             }
-        case .onlineSpan: .onDisk(.majorAndMinor, customerData: false)
+        case .onlineSpan, .hours: .onDisk(.majorAndMinor, customerData: false)
         case .audit:
             .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
                 try state.trail.load(row.major, row.value)

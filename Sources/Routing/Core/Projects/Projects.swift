@@ -47,7 +47,10 @@ extension RoutingState {
         noteIntakeChange(slot, from: before)
         if level.has(.connectedChats) { noteChatSettingsChange(in: slot, from: before) }
         didChangeSettings(in: slot, from: before)
-        if before.hours != settings.hours { forgetHours(slot, wasHeld: wasHeld) }
+        if before.hours != settings.hours {
+            forgetHours(slot, wasHeld: wasHeld)
+            recordHours(slot)
+        }
         scheduleOpening(slot)
         changed(slot)
         for place in rooms[slot].team.members {

@@ -36,6 +36,11 @@ extension RoutingState {
         }
         if level.introduces(.sessionChangeTimes) { restartChangeTimes() }
         if level.introduces(.unifiedReassignment) { beginReassignmentTimers() }
+        if level.introduces(.hoursHistory) {
+            for slot in rooms.indices where rooms[slot].project.settings.hours != nil {
+                recordHours(slot)
+            }
+        }
         if level.introduces(.onlineTime) { beginOnlineTime() }
         if level.introduces(.sessionTimers) { beginTimers() }
     }

@@ -137,6 +137,7 @@ extension RoutingState {
         // The business hours were resolved for the wrong dates. The leader resolves them again.
         if rooms[slot].clock.at > now.time { storeBusinessTime(slot) }
         forgetHours(slot, wasHeld: true)
+        if rooms[slot].project.settings.hours != nil { recordHours(slot) }
         scheduleTarget(slot)
         resetBotSessions(slot)
         resetFairShare(in: slot)

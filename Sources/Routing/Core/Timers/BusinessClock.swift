@@ -25,14 +25,10 @@ extension BusinessClock: Coded {
 extension ProjectRoom {
     /// The business clock's reading at a moment. The clock stands until new hours are resolved.
     func businessTime(at time: LogTime) -> Int64 {
-        func overlap(_ from: LogTime, _ to: LogTime) -> Int64 {
-            max(0, min(to, time).milliseconds - max(from, clock.at).milliseconds)
+        guard project.settings.hours != nil else {
+            return clock.reading + max(0, time.milliseconds - clock.at.milliseconds)
         }
-        guard project.settings.hours != nil else { return clock.reading + overlap(clock.at, time) }
-        guard let openTimes else { return clock.reading }
-        return openTimes.spans.reduce(clock.reading + overlap(openTimes.end, time)) {
-            $0 + overlap($1.from, min($1.to, openTimes.end))
-        }
+        return clock.reading + (openTimes?.openMilliseconds(from: clock.at, to: time) ?? 0)
     }
 
     /// The first moment at which the business clock shows a reading; nil while it stands.
@@ -53,6 +49,17 @@ extension ProjectRoom {
 }
 
 extension RoutingState {
+    /// Records the business clock for reports. Call it after the hours or open times have changed.
+    mutating func recordHours(_ slot: Int) {
+        guard level.has(.hoursHistory) else { return }
+        let project = rooms[slot].project
+        let closed = OpenTimes(spans: [], end: LogTime(milliseconds: .max))
+        let record = HoursRecord(
+            at: now.time, reading: rooms[slot].businessTime(at: now.time),
+            times: project.settings.hours == nil ? nil : rooms[slot].openTimes ?? closed)
+        draft.applied.write(.hours, project.id.rawValue, now.index, as: record.encodedAlone())
+    }
+
     /// Stores the business clock's present reading. Call it before the hours or open times change.
     mutating func storeBusinessTime(_ slot: Int, startsTarget: Bool = false) {
         guard level.has(.replyTarget) else { return }

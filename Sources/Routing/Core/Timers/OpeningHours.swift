@@ -12,6 +12,7 @@ extension RoutingState {
             return .refused(.invalid("hours"))
         }
         keep(times, in: slot)
+        recordHours(slot)
         return .done(id: id.rawValue)
     }
 

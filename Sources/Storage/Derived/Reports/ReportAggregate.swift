@@ -41,7 +41,7 @@ enum ReportChange {
     /// absent.
     init(_ key: RowKey, _ value: [UInt8]?, _ history: RowCursor, _ reader: StateReader) {
         if key.table == .session {
-            self = .session(SessionChange(SessionID(key.major), value, history))
+            self = .session(SessionChange(SessionID(key.major), value, history, reader))
         } else if key.table == .click {
             let click = ClickKey(
                 epoch: UInt64(bitPattern: key.major), sequence: UInt64(bitPattern: key.minor))
@@ -66,6 +66,8 @@ final class SessionChange {
     /// Nil if the session was deleted.
     let session: Session?
     let history: SessionHistory
+    /// Finds the project's business hours.
+    let reader: StateReader
     /// Nil if the session was deleted.
     let project: ProjectID?
     let chatKind: ChatKind
@@ -73,9 +75,9 @@ final class SessionChange {
     let mayHaveOutcomes: Bool
     let mayHaveRatings: Bool
 
-    init(_ id: SessionID, _ row: [UInt8]?, _ items: RowCursor) {
+    init(_ id: SessionID, _ row: [UInt8]?, _ items: RowCursor, _ reader: StateReader) {
         let session = row.flatMap { try? Session(id: id, value: $0) }
-        self.id = id
+        (self.id, self.reader) = (id, reader)
         history = SessionHistory(count: session?.historyCount ?? 0) {
             (ordinals) throws(StorageError) in
             try ordinals.map { (ordinal) throws(StorageError) in

@@ -21,8 +21,10 @@ package struct TotalsCollector: Sendable {
         for sessions: [ExpiringSession], _ reader: StateReader
     ) throws(StorageError) -> TotalsUpdate {
         var draft = TotalsDraft()
+        var histories = HoursHistories()
         for expiring in sessions {
             var facts = SessionFacts()
+            facts.hours = try histories.history(of: project, reader)
             try SessionHistory(expiring.session, reader).forEach { facts.take($0) }
             draft.add(expiring, facts)
             for click in try reader.clicks(expiring.tokens.map(\.key)) { draft.add(click) }

@@ -12,10 +12,11 @@ struct LongHistories: Sendable {
 
     /// The facts of a session's whole history.
     mutating func facts(
-        of id: SessionID, _ history: SessionHistory
+        of id: SessionID, _ history: SessionHistory, _ hours: HoursHistory = HoursHistory()
     ) throws(StorageError) -> SessionFacts {
         var (count, facts) = known.removeValue(forKey: id) ?? (0, SessionFacts())
         if count > history.count { (count, facts) = (0, SessionFacts()) }
+        facts.hours = hours
         try history.forEach(from: count) { facts.take($0) }
         guard history.count >= Self.minItems else { return facts }
         if known.count >= Self.maxSessions { known.removeAll() }

@@ -4,6 +4,8 @@ import Routing
 package struct StatisticsQuery: Sendable {
     /// Percentiles are exact in a range with at most this many moments.
     var exactRows = KeptTotals.exactMoments
+    /// A series with more sessions has no exact period, because those read each of their facts.
+    private static let exactSeriesSessions = 100_000
 
     package let project: ProjectID
     /// In milliseconds since 1970.
@@ -37,13 +39,14 @@ package struct StatisticsQuery: Sendable {
     /// The totals of the project and of each agent.
     package func totals(in store: ReportStore) throws(StorageError) -> Numbers {
         try store.read(StatisticsTables.self) { (tables) throws(StorageError) in
-            let precision = try precision(tables)
+            let precision = try precision(in: span, tables)
             var numbers = Numbers(isExact: precision == .exact)
             var whole = try Cursor(self, tables, .project, from: span.lowerBound)
             numbers.all = try whole.figures(in: span, precision).values.first ?? .init()
             (numbers.agents, numbers.earlierAgents) = try agents(tables, precision)
             let ever = try allTimeCounts(tables)
             (numbers.hasTargets, numbers.hasBot) = (ever.hasTargets, !ever.bot.isEmpty)
+            numbers.hasBusinessTimes = ever.hasBusinessTimes
             var before = try Cursor(self, tables, .project, from: previous.lowerBound)
             numbers.before =
                 try before.figures(in: previous, .countsOnly).values.first?.rate ?? .init()
@@ -55,42 +58,57 @@ package struct StatisticsQuery: Sendable {
     }
 
     /// The figures of the project, or of one agent, in consecutive periods that make up `span`.
-    /// Online time is that of the agents whom `totals` lists.
+    /// Each period has the figures that `totals` finds for that period alone.
     package func series(
         _ periods: [Range<Int64>], of agent: AgentID?, in store: ReportStore
     ) throws(StorageError) -> Numbers.Series {
         try store.read(StatisticsTables.self) { (tables) throws(StorageError) in
-            let precision = try precision(tables)
-            var listed = Set(members).union(try agents(tables, .countsOnly).figures.keys)
-            var series = Numbers.Series(isExact: precision == .exact)
+            var series = Numbers.Series()
             let ever = try allTimeCounts(tables)
             (series.hasTargets, series.hasBot) = (ever.hasTargets, !ever.bot.isEmpty)
+            series.hasBusinessTimes = ever.hasBusinessTimes
+            let isSmall = try counts(in: span, tables)[.opened] <= Self.exactSeriesSessions
+            var listed = Set(members).union(try agents(tables, .countsOnly).figures.keys)
             if let agent { listed.formIntersection([agent]) }
             let scope: StatisticsTables.Scope = agent.map { .agent($0) } ?? .project
             var cursor = try Cursor(self, tables, scope, from: span.lowerBound)
             var online = try OnlineCursor(self, tables, agents: listed)
+            // A former member's online time counts only in periods in which they had a session.
+            let former = listed.subtracting(members)
+            var everybody = try Cursor(self, tables, .everyAgent, from: span.lowerBound)
             for period in periods {
+                let precision = isSmall ? try precision(in: period, tables) : .binned
+                if precision != .exact { series.isExact = false }
+                let active = former.isEmpty ? [:] : try everybody.figures(in: period, .countsOnly)
+                let times = try online.milliseconds(in: period).filter { agent, _ in
+                    !former.contains(agent) || (active[agent.rawValue] ?? .init()) != .init()
+                }
                 series.periods.append(
                     Numbers.Period(
                         span: period,
                         figures: try cursor.figures(in: period, precision).values.first ?? .init(),
-                        onlineMilliseconds: try online.milliseconds(in: period).values.reduce(0, +))
-                )
+                        onlineSeconds: times.values.reduce(0) { $0 + $1 / 1000 }))
             }
             return series
         }
     }
 
     private func precision(
-        _ tables: StatisticsTables
+        in span: Range<Int64>, _ tables: StatisticsTables
     ) throws(StorageError) -> StatisticsTables.Precision {
         try tables.hasFew(of: project, in: span, limit: exactRows) ? .exact : .binned
     }
 
     private func allTimeCounts(_ tables: StatisticsTables) throws(StorageError) -> FactCounts {
-        // Of all kinds, so that a report has the same columns for each.
+        try counts(in: TimeBuckets.allTime, tables)
+    }
+
+    /// Of all kinds of chat, so that a report has the same columns and precision for each.
+    private func counts(
+        in span: Range<Int64>, _ tables: StatisticsTables
+    ) throws(StorageError) -> FactCounts {
         let parts = try tables.parts(of: project, Array(ChatKind.allCases))
-        return try tables.tallies(of: parts, .project, in: TimeBuckets.allTime, .countsOnly)
+        return try tables.tallies(of: parts, .project, in: span, .countsOnly)
             .values.first?.counts ?? FactCounts()
     }
 

@@ -54,7 +54,7 @@ struct StatisticsTables: ReportAggregate {
         }
     }
 
-    static let version = 3
+    static let version = 4
     static let schema = [
         "CREATE TABLE statistics_facts(project INTEGER, at INTEGER, major INTEGER, minor INTEGER,"
             + " moments INTEGER NOT NULL, facts BLOB NOT NULL,"
@@ -71,6 +71,7 @@ struct StatisticsTables: ReportAggregate {
     /// Changes of the narrowest buckets that `flush` will write.
     private var pending: [Bucket: Delta] = [:]
     private var longHistories = LongHistories()
+    private var hours = HoursHistories()
     private let file: String
     private let addedFacts: RowBatch
     private let getFacts, getRow, countFacts, deleteFacts: Statement
@@ -115,7 +116,9 @@ struct StatisticsTables: ReportAggregate {
             }
             try replace((-project.rawValue, minor), with: parts, &source)
         case .session(let change):
-            let facts = try longHistories.facts(of: change.id, change.history).all
+            var open = HoursHistory()
+            if let project = change.project { open = try hours.history(of: project, change.reader) }
+            let facts = try longHistories.facts(of: change.id, change.history, open).all
             let parts = change.project.map { [(Part($0, change.chatKind), facts, Int64(1))] }
             try replace((change.id.rawValue, 0), with: parts ?? [], &source)
         case .onlineSpan(let agent, let from, let span):
@@ -190,6 +193,7 @@ struct StatisticsTables: ReportAggregate {
     var buffered: Int { pending.count }
 
     mutating func flush() throws(StorageError) {
+        hours.expire()
         try addedFacts.flush()
         while !pending.isEmpty {
             var wider: [Bucket: Delta] = [:]

@@ -13,6 +13,12 @@ struct FactCounts: Equatable, Sendable {
     /// Whether a reply target was met or missed.
     var hasTargets: Bool { self[.targetMet] + self[.targetMissed] > 0 }
 
+    /// Whether a duration was measured in business hours.
+    var hasBusinessTimes: Bool {
+        [.businessFirstReply, .businessResolution, .firstReplyOutside, .resolutionOutside]
+            .contains { self[$0] > 0 }
+    }
+
     var bot: BotOutcomes { .init(alone: self[.botAlone], reachedPerson: self[.botReachedPerson]) }
 
     /// The intervals that began minus those that ended.
@@ -102,13 +108,17 @@ final class Tally {
         var assignment = Durations()
         var firstReply = Durations()
         var resolution = Durations()
+        var businessFirstReply = Durations()
+        var businessResolution = Durations()
 
         @inline(__always)
         mutating func with(_ slot: Int, _ change: (inout Durations) -> Void) {
             switch slot / Durations.binLimit {
             case 0: change(&assignment)
             case 1: change(&firstReply)
-            default: change(&resolution)
+            case 2: change(&resolution)
+            case 3: change(&businessFirstReply)
+            default: change(&businessResolution)
             }
         }
 
@@ -148,9 +158,15 @@ final class Tally {
         figures.assignment = measures.assignment.summary
         figures.firstReply = measures.firstReply.summary
         figures.resolution = measures.resolution.summary
+        figures.businessFirstReply = .init(
+            times: measures.businessFirstReply.summary,
+            outside: counts[.firstReplyOutside] + counts[.agentFirstReplyOutside])
+        figures.businessResolution = .init(
+            times: measures.businessResolution.summary, outside: counts[.resolutionOutside])
         figures.handedOn = counts[.handedOn]
         figures.received = counts[.received]
         figures.bounces = counts[.bounced]
+        figures.missed = counts[.missed]
         figures.targets = .init(
             inTime: counts[.targetMet], judged: counts[.targetMet] + counts[.targetMissed])
         figures.bot = counts.bot
@@ -159,7 +175,10 @@ final class Tally {
 }
 
 extension Fact {
-    var countsForProject: Bool { kind != .agentFirstReply }
+    var countsForProject: Bool {
+        kind != .agentFirstReply && kind != .businessAgentFirstReply
+            && kind != .agentFirstReplyOutside
+    }
 
     /// The place of its duration in `StoredBins`; nil if it has none.
     var slot: Int? {
@@ -167,9 +186,13 @@ extension Fact {
         case .assignment: Durations.bin(of: milliseconds)
         case .firstReply, .agentFirstReply: Durations.binLimit + Durations.bin(of: milliseconds)
         case .resolution: 2 * Durations.binLimit + Durations.bin(of: milliseconds)
+        case .businessFirstReply, .businessAgentFirstReply:
+            3 * Durations.binLimit + Durations.bin(of: milliseconds)
+        case .businessResolution: 4 * Durations.binLimit + Durations.bin(of: milliseconds)
         case .opened, .assigned, .completed, .offline, .inTime, .late, .waiting, .handedOn,
             .received, .bounced, .began, .ended, .targetMet, .targetMissed, .botAlone,
-            .botReachedPerson:
+            .botReachedPerson, .missed, .firstReplyOutside, .agentFirstReplyOutside,
+            .resolutionOutside:
             nil
         }
     }
