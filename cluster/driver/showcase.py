@@ -1,4 +1,4 @@
-"""The menu, customer profiles, segment, ratings and first customer of the demo's first project."""
+"""The menu, profiles, segment, ratings, ad spend and first customer of the demo's first project."""
 
 import datetime
 
@@ -20,6 +20,8 @@ SCHEMA = {
         {"key": "phone", "label": "Phone", "type": "text"}],
     "tags": [{"name": "VIP"}, {"name": "Reseller"}]}
 PROFILES = 60
+HISTORY_DAYS = 15
+DAILY_SPEND = {"spring": "40.00", "social": "150.00"}
 FIRST_CUSTOMER = 6_000_000_020
 
 
@@ -104,3 +106,14 @@ def add_showcase(seeded: Seeded) -> None:
     card = next(link["id"] for link in seeded.links if link["code"] == "card")
     picture = store_picture(admin, seeded.project, "welcome.png")
     publish(admin, seeded.project, demo_menu(picture, card))
+    _add_spend(seeded)
+
+
+def _add_spend(seeded: Seeded) -> None:
+    admin, path = seeded.admin, f"/api/v1/projects/{seeded.project}"
+    admin.put(f"{path}/outcome-types", {"reportingCurrency": "USD", "rates": {"EUR": "1.08"}})
+    days = [datetime.date.today() - datetime.timedelta(back) for back in range(HISTORY_DAYS)]
+    admin.post(f"{path}/spend", {"items": [
+        {"link": link["id"], "day": str(day), "amount": DAILY_SPEND[link["code"]],
+         "currency": "USD"}
+        for link in seeded.links if link["code"] in DAILY_SPEND for day in days]})

@@ -71,7 +71,7 @@ def test_charts_tables_and_files_agree_with_the_api(new_cluster, standin, chromi
     line = chart(page, "success-rate").locator(".chart-plot .chart-line path")
     assert line.get_attribute("d").count("M") == len(measured.split()) > 1
 
-    agents = page.get_by_role("region", name="Agents", exact=True)
+    agents = page.get_by_role("region", name="Workload by agent", exact=True)
     expect(agents.locator("td:first-child")).to_have_text([each["name"] for each in seeded.agents])
     file = downloaded(page, page.get_by_role("link", name="Download CSV"))
     assert file[1][:4] == ["project", seeded.project, "Acme (demo data)", str(total)]
@@ -92,7 +92,7 @@ def test_a_new_project_long_ranges_and_failures(office):
     expect(tile(page, "Waiting now").first).to_have_text("1")
     expect(page.get_by_label("Group by")).to_have_value("hour")
     expect(chart(page, "resolution")).to_contain_text("No data in this period")
-    expect(page.get_by_role("row").filter(has_text="Ana")).to_contain_text("Never Inactive")
+    expect(page.get_by_role("row").filter(has_text="Ana").last).to_contain_text("Never Inactive")
 
     page.get_by_label("Group by").select_option("Hour")
     page.get_by_label("Period", exact=True).select_option("Last 90 days")

@@ -60,6 +60,8 @@ def test_lines_are_short_and_load_nothing_foreign(path):
         long = [number for number, line in enumerate(lines, 1) if len(line) > 100]
         assert long == []
     text = path.read_text()
-    foreign = re.findall(r"https?://(?!t\.me/|www\.w3\.org/|www\.openstreetmap\.org/)[a-z]", text)
+    links = r"t\.me/|www\.openstreetmap\.org/"
+    namespaces = r"www\.w3\.org/|schemas\.openxmlformats\.org\b"
+    foreign = re.findall(rf"https?://(?!{links}|{namespaces})[a-z]", text)
     assert foreign == []
     assert not re.search(r"<[^>]+\sstyle=|<script(?![^>]*src=)|\son\w+=\"", text)

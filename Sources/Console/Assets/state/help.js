@@ -37,7 +37,7 @@ export const SECTIONS = {
     'admin/links/spend': 'guides/ad-spend.html#enter-spend',
     'admin/links/spend/import': 'guides/ad-spend.html#import-a-file',
     'admin/notes': 'guides/agents.html#notes',
-    'admin/numbers': 'guides/managers.html#read-reports',
+    'admin/numbers': 'guides/reports.html',
     'admin/ratings': 'guides/managers.html#ask-for-ratings',
     'admin/setup': 'getting-started.html#3-set-up-a-project',
     'admin/sso': 'operating/company-sign-in.html#set-it-up',

@@ -20,16 +20,15 @@ const MAX_BAR_WIDTH = 40;
 const MARKED_WIDTH = 16;
 
 /**
- * A figure over the API's `periods`. Each of `series` is { name, style, value(period) }, where the
- * style is 'bar', 'line' or 'dotted'. The first series is repeated for the `previous` periods as a
- * dashed line. A null value leaves a gap, as does an incomplete previous period.
+ * The `series` of a chart with their `values` in the API's `periods`. Each series is { name, style,
+ * value(period) }, where the style is 'bar', 'line' or 'dotted'. The first is repeated for the
+ * `previous` periods as a dashed line. A value is null in an incomplete previous period.
  */
-export function timeChart({ periods, previous, interval, unit, series, ...frame }) {
+export function seriesValues({ periods, previous, interval, series }) {
     const now = Date.now();
-    const times = periods.map((period) => period.from);
-    const values = (list, value) => times.map((_, at) =>
+    const values = (list, value) => periods.map((_, at) =>
         (list[at] && Date.parse(list[at].from) <= now ? value(list[at], at) : null));
-    const drawn = [
+    return [
         ...series.map((each) => ({ ...each, values: values(periods, each.value) })),
         {
             name: t('chart.previous', { name: series[0].name }), style: 'dashed',
@@ -37,6 +36,12 @@ export function timeChart({ periods, previous, interval, unit, series, ...frame 
                 && areComparable(each, periods[at], interval) ? series[0].value(each) : null)),
         },
     ];
+}
+
+/** A figure of `seriesValues`. A null value leaves a gap. */
+export function timeChart({ periods, previous, interval, unit, series, ...frame }) {
+    const times = periods.map((period) => period.from);
+    const drawn = seriesValues({ periods, previous, interval, series });
     const byStart = new Map([...previous, ...periods].map((each) => [each.from, each]));
     const text = (time) => periodLabel(byStart.get(time), interval);
     const describe = (at) => [

@@ -93,7 +93,9 @@ function report(pathOf, groupsOf, { footer, home, projectID }) {
         return () => [
             note,
             ...rateNotes(data.outcomes, data.project ?? home),
-            data.outcomes && returnsSection(data.outcomes, address({ what: 'revenue' }), !home),
+            data.outcomes && returnsSection(data.outcomes, {
+                before: before.outcomes, gap, href: address({ what: 'revenue' }), isProject: !home,
+            }),
             data.outcomes && revenueSection(data.outcomes, {
                 before: before.outcomes, gap, isProject: Boolean(data.project), touch,
                 property: revenueProperty, agentCredit: dedicatedAgents && agentCredit,

@@ -7,8 +7,9 @@ import { moneyText } from '../../lib/money.js';
 import { calendarName } from '../calendar.js';
 import { timeChart } from '../charts/timechart.js';
 import { COUNT } from '../charts/units.js';
-import { table, tiles } from '../page.js';
-import { tableSection } from '../reports/view.js';
+import { table } from '../page.js';
+import { keyTiles, tableSection } from '../reports/view.js';
+import { marked, NOTHING, returnFigure, returnText } from './moneyfigures.js';
 
 await loadTexts('link');
 
@@ -16,24 +17,6 @@ const FIGURES = ['spend', 'net', 'roas', 'costPerLead', 'costPerSale'];
 const MAX_CHARTS = 3;
 const CSV_PARTS = { day: 'revenueDays', week: 'revenueWeeks', month: 'revenueMonths' };
 const LIST = new Intl.ListFormat(locale);
-const RATIO = new Intl.NumberFormat(locale, { minimumFractionDigits: 2, maximumFractionDigits: 2 });
-
-const marked = (text, isConverted) => (isConverted ? `≈\u00a0${text}` : text);
-
-/** One of the figures in `returns`, which is marked if it depends on a rate. */
-export function returnText({ returns, spend }, name) {
-    const value = returns[name];
-    if (value !== null) {
-        const text = name === 'roas'
-            ? `${RATIO.format(value)}×` : moneyText(value, returns.currency);
-        return marked(text, returns.converted.includes(name));
-    }
-    const lacksSpend = Boolean(spend) && returns.spend === null;
-    const lacksNet = returns.net === null;
-    const lacksEither = Boolean(spend) && (lacksSpend || lacksNet);
-    const lacksRate = { net: lacksNet, roas: lacksEither }[name] ?? lacksSpend;
-    return lacksRate ? t('link.returns.noRate') : '—';
-}
 
 /** Says which rates are missing, and what the mark of converted figures means. */
 export function rateNotes(outcomes, project) {
@@ -52,23 +35,25 @@ export function rateNotes(outcomes, project) {
     ];
 }
 
-/** The section for a report with ad spend. `href` is the address of its CSV file. */
-export function returnsSection({ paid, links }, href, isProject) {
+/**
+ * The section for a report with ad spend. `before` has the outcomes of the comparable period, and
+ * `href` is the address of the CSV file.
+ */
+export function returnsSection({ paid, links }, { before, gap, href, isProject }) {
     if (!paid) return null;
     const title = t('link.returns.title');
-    const cell = (figures, name) => {
-        const exact = { spend: figures.spend, net: figures.revenue }[name] ?? [];
-        const needsRate = exact.some(({ currency }) => currency !== figures.returns.currency);
-        return [returnText(figures, name), needsRate && h('span.hint', exact.map(
-            ({ amount, net, currency }) => moneyText(amount ?? net, currency)).join(' + '))];
+    const exact = (figures, name) => {
+        const amounts = { spend: figures.spend, net: figures.revenue }[name] ?? [];
+        return amounts.some(({ currency }) => currency !== figures.returns.currency)
+            && h('span.hint', amounts.map(
+                ({ amount, net, currency }) => moneyText(amount ?? net, currency)).join(' + '));
     };
+    const cell = (figures, name) => [returnText(figures, name), exact(figures, name)];
     const section = tableSection(title, href, 'return-on-ad-spend.csv',
         h('p.hint', t('link.returns.hint')),
-        tiles(FIGURES.map((name) => {
-            const [text, exact] = cell(paid, name);
-            // A narrow tile breaks the line before the currency instead of inside it.
-            return [t(`link.returns.figure.${name}`), text.replace(/\u00a0(?=[A-Z])/, ' '), exact];
-        })),
+        keyTiles(FIGURES.map((name) => (
+            { ...returnFigure(name, paid, before?.paid ?? NOTHING), gap, remark: exact(paid, name) }
+        ))),
         isProject && table(title,
             [t('link.revenue.link'), ...FIGURES.map((name) =>
                 ({ name: t(`link.returns.figure.${name}`), isNumeric: true }))],

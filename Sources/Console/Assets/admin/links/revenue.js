@@ -7,20 +7,18 @@ import { moneyText } from '../../lib/money.js';
 import { barShape } from '../charts/barchart.js';
 import { figure } from '../charts/figure.js';
 import { COUNT } from '../charts/units.js';
-import { tiles } from '../page.js';
-import { compared } from '../reports/view.js';
-import { returnText } from './returns.js';
+import { keyTiles } from '../reports/view.js';
+import {
+    amountsIn, currencyFigures, MAX_CURRENCIES, NOTHING, returnFigure, returnText,
+} from './moneyfigures.js';
 
 await loadTexts('link');
 
 /** The most that key figures and bars show. The tables have all. */
-const MAX_CURRENCIES = 3;
 const MAX_TYPES = 6;
 const MAX_BARS = 5;
 const AMOUNTS = ['net', 'gross', 'refunds'];
-const NOTHING = { counts: {}, revenue: [] };
 
-const amountsIn = (figures, currency) => figures.revenue.find((each) => each.currency === currency);
 /** Whether some revenue is in another currency than the reporting one. */
 const isMixed = ({ currencies, total }) =>
     Boolean(total.returns) && currencies.some((each) => each !== total.returns.currency);
@@ -59,28 +57,17 @@ export function revenueSection(outcomes, options) {
                 agentCredit, agentCredit?.value === 'dedicated' ? 'dedicatedAgent' : 'agent')));
 }
 
-function keyFigures({ currencies, types, total }, before, gap) {
-    const net = (currency) => {
-        const [now, earlier] = [total, before].map((each) => amountsIn(each, currency));
-        // A narrow tile breaks the line before the currency instead of inside it.
-        const money = (amount) => moneyText(amount, currency).replace('\u00a0', ' ');
-        // Numbers only give the direction and size of the change. The texts stay exact.
-        const unit = { text: (value) => money(value === Number(now.net) ? now.net : was) };
-        const was = earlier?.net ?? '0';
-        const remark = Number(now.refunds) > 0
-            && t('link.revenue.afterRefunds', { amount: money(now.refunds) });
-        // A percentage of a negative amount means nothing.
-        const base = Number(was) < 0 ? null : Number(was);
-        return compared(t('link.revenue.netIn', { currency }), unit, Number(now.net), base,
-            { better: 1, gap, remark });
-    };
-    const count = (type) => compared(type.name, COUNT, countOf(total, type), countOf(before, type),
-        { better: type.kind === 'refund' ? -1 : 1, gap });
+function keyFigures({ types, total }, before, gap) {
+    const count = (type) => ({
+        name: type.name, unit: COUNT, value: countOf(total, type), before: countOf(before, type),
+        better: type.kind === 'refund' ? -1 : 1,
+    });
     const counted = [...types].sort((a, b) => !countOf(total, a) - !countOf(total, b));
-    const converted = isMixed({ currencies, total }) && [[convertedName(total),
-        returnText(total, 'net').replace(/\u00a0(?=[A-Z])/, ' ')]];
-    return tiles([...converted || [], ...currencies.slice(0, MAX_CURRENCIES).map(net),
-        ...counted.slice(0, MAX_TYPES).map(count)]);
+    const currencies = [...total.revenue, ...before.revenue].map((each) => each.currency);
+    const converted = isMixed({ currencies, total })
+        ? [{ ...returnFigure('net', total, before), name: convertedName(total) }] : [];
+    return keyTiles([...converted, ...currencyFigures(total, before),
+        ...counted.slice(0, MAX_TYPES).map(count)].map((each) => ({ ...each, gap })));
 }
 
 /** A figure of `rows`, which are [label, figures]. */

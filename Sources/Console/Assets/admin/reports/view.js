@@ -7,7 +7,7 @@ import { percent } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { loadingNote, retryButton, trouble } from '../../lib/notice.js';
 import { SHARE, shown } from '../charts/units.js';
-import { empty, parameter, setParameters } from '../page.js';
+import { empty, parameter, setParameters, tiles } from '../page.js';
 import { rangeFilter } from '../range.js';
 
 await loadTexts('report');
@@ -140,17 +140,23 @@ export function comparison(current, now, before, agentGaps = []) {
  * A key figure for `tiles`, with its change, or with the `gap` that rules one out. `better` is 1 if
  * more is better, -1 if less is.
  */
-export function compared(name, unit, value, before, { better = 0, remark, gap } = {}) {
+export function compared(name, unit, value, before, { better = 0, remark, gap, missing } = {}) {
     const versus = gap ? h('span', t(`report.gap.${gap}`)) : change(unit, value, before, better);
-    return [name, shown(unit, value), [versus, h('span', remark)]];
+    return [name, (value === null && missing) || shown(unit, value), [versus, h('span', remark)]];
 }
+
+/** Tiles for figures with the fields of `compared`. One without a `before` has no comparison. */
+export const keyTiles = (figures) => tiles(figures.map((each) => ('before' in each
+    ? compared(each.name, each.unit, each.value, each.before, each)
+    : [each.name, shown(each.unit, each.value), each.remark])));
 
 function change(unit, value, before, better) {
     if (!Number.isFinite(before)) return h('span', t('report.change.unknown'));
     const values = { before: unit.text(before) };
     const isLevel = () => unit.text(value) === values.before
         || (unit !== SHARE && points(Math.abs(value / before - 1)) === 0);
-    if (!Number.isFinite(value) || !before || isLevel()) {
+    // A percentage of a negative amount means nothing.
+    if (!Number.isFinite(value) || before <= 0 || isLevel()) {
         return h('span', t('report.change.was', values));
     }
     const size = unit === SHARE

@@ -1,0 +1,110 @@
+// The whole Reports page as one workbook. It is made from the figures that the page shows.
+
+import { saveFile } from '../../lib/dom.js';
+import { labelled } from '../../lib/format.js';
+import { loadTexts, t } from '../../lib/i18n.js';
+import { workbookOf, XLSX } from '../../lib/workbook/writer.js';
+import { seriesValues } from '../charts/timechart.js';
+import { SHARE } from '../charts/units.js';
+import { amountsIn } from '../links/moneyfigures.js';
+import { toLocal, zone } from '../zone.js';
+import { agentRows, mainColumns, workloadColumns } from './agenttable.js';
+import { summaryFigures, workloadFigures } from './keyfigures.js';
+import { linkRows } from './linkranking.js';
+
+await Promise.all([loadTexts('link'), loadTexts('report')]);
+
+/** @typedef {import('./types.js').Report} Report */
+/** @typedef {import('../../lib/workbook/writer.js').Cell} Cell */
+
+/** @type {(unit: unknown, value: any) => Cell} */
+function cell(unit, value) {
+    if (value === null || value === undefined) return null;
+    return unit === SHARE ? { share: value } : Number(value);
+}
+
+/** @param {string} time */
+const localTime = (time) => toLocal(Date.parse(time)).replace('T', ' ');
+
+/** @type {(report: Report, filters: string[][]) => Cell[][]} */
+function summaryRows(report, filters) {
+    const periods = [report.totals, report.before.totals];
+    return [
+        [report.totals.project.name, t('report.file.period'), t('report.file.previous')],
+        ...['from', 'to'].map((end) =>
+            [t(`report.file.${end}`), ...periods.map((each) => localTime(each[end]))]),
+        [t('range.zone'), zone()], ...filters, [],
+        ...[...summaryFigures(report), ...workloadFigures(report)].map((figure) => [
+            figure.unit.column(figure.name), cell(figure.unit, figure.value),
+            figure.gap ? t(`report.gap.${figure.gap}`) : cell(figure.unit, figure.before)]),
+    ];
+}
+
+/** @type {(report: Report) => Cell[][]} */
+function agentSheet(report) {
+    /** @type {any[]} */
+    const main = mainColumns(report);
+    const columns = [...main, ...workloadColumns(report)]
+        .flatMap((column) => [column, ...column.more ?? []]);
+    return [
+        [t('common.agent'), ...columns.map(({ name, unit }) => unit.column(name)),
+            t('report.lastSignIn'), t('report.file.marked')],
+        ...agentRows(report).map((/** @type {any} */ row) => [
+            labelled(row.agent), ...columns.map(({ unit, value }) => cell(unit, value(row))),
+            row.lastSignIn && localTime(row.lastSignIn),
+            main.filter(({ mark }) => Object.hasOwn(row.marks, mark)).map(({ name }) => name)
+                .join('; ') || null]),
+    ];
+}
+
+/** @type {(links: any) => Cell[][]} */
+function linkSheet(links) {
+    /** @type {string[]} */
+    const currencies = links.outcomes?.currencies ?? [];
+    /** @type {import('./types.js').ReturnName[]} */
+    const names = links.outcomes?.total.returns
+        ? ['net', 'spend', 'roas', 'costPerLead', 'costPerSale'] : [];
+    return [
+        [t('link.revenue.link'), t('link.people'), t('link.starts'),
+            ...currencies.map((currency) => t('link.revenue.netIn', { currency })),
+            ...names.map((name) => t(`link.returns.figure.${name}`)),
+            names.length ? t('report.file.currency') : null],
+        ...linkRows(links).map(({ name, clicks, starts, figures }) => [
+            name, clicks, starts,
+            ...currencies.map((currency) => cell(null, amountsIn(figures, currency)?.net ?? 0)),
+            ...names.map((key) => cell(null, figures.returns?.[key])),
+            figures.returns?.currency ?? null]),
+    ];
+}
+
+/** @type {(charts: any[]) => Cell[][]} */
+function chartSheet(charts) {
+    const columns = charts.flatMap((chart) => seriesValues(chart).map(
+        (/** @type {any} */ { name, values }) => ({
+            name: name.includes(chart.title) ? name : `${chart.title}: ${name}`,
+            unit: chart.unit, values,
+        })));
+    /** @type {{interval: string, periods: {from: string}[]}} */
+    const { interval, periods } = charts[0];
+    return [
+        [t(`chart.interval.${interval}`), ...columns.map(({ name, unit }) => unit.column(name))],
+        ...periods.map(({ from }, at) =>
+            [localTime(from), ...columns.map(({ unit, values }) => cell(unit, values[at]))]),
+    ];
+}
+
+/**
+ * @param {Report} report
+ * @param {any[]} charts The arguments of `timeChart`.
+ * @param {string[][]} filters The name and value of each filter that is set.
+ */
+export function saveReport(report, charts, filters) {
+    const hasLinks = report.links && linkRows(report.links).length > 0 && !report.agent;
+    const sheets = [
+        { name: t('report.summary'), rows: summaryRows(report, filters) },
+        { name: t('report.agents'), rows: agentSheet(report) },
+        ...(hasLinks ? [{ name: t('report.links.title'), rows: linkSheet(report.links) }] : []),
+        { name: t('report.file.charts'), rows: chartSheet(charts) },
+    ];
+    saveFile(`report-${localTime(report.totals.from).slice(0, 10)}.xlsx`, XLSX, workbookOf(sheets));
+}
