@@ -27,12 +27,12 @@ def downloaded_sheets(page, button="Download report"):
     return {sheet.title: list(sheet.values) for sheet in book}
 
 
-def sell(office, link, amount):
+def sell(office, link, amount, currency="USD"):
     answer = request(office.url, "GET", f"/{link}", BROWSER)
     token = answer.headers["Location"].partition("start=")[2]
     user = office.customer_writes("Tom Okafor", f"/start {token}")
     office.admin.post(f"/api/v1/projects/{office.project}/customers/{user}/outcomes",
-                      {"type": "sale", "amount": amount, "currency": "USD"})
+                      {"type": "sale", "amount": amount, "currency": currency})
 
 
 def test_the_first_screen_has_the_summary_the_agents_and_the_links(office):
@@ -77,6 +77,7 @@ def test_the_first_screen_has_the_summary_the_agents_and_the_links(office):
     figures = {row[0]: row[1] for row in sheets["Summary"]}
     assert [figures[name] for name in ("New sessions", "Net revenue, USD", "Return")] == [
         3, 560, 0.9167]
+    assert "Spend: 120.00\u00a0USD. Free links do not count." in [x[3] for x in sheets["Summary"]]
     assert [row[0] for row in sheets["Agents"][1:]] == ["Ana", "=1+1 <b>&"]
     assert {row[0]: row[6] for row in sheets["Links"][1:]} == {
         "Poster": 0.5, "Video": 3, "Mail": None}
@@ -85,6 +86,33 @@ def test_the_first_screen_has_the_summary_the_agents_and_the_links(office):
     ranked.get_by_role("link", name="Poster").click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Poster")
     expect(tile(page, "Return").first).to_have_text("0.50×")
+
+
+def test_nothing_is_compared_across_currencies_without_a_rate(office):
+    project, today = f"/api/v1/projects/{office.project}", datetime.now(UTC).date()
+    office.admin.put(f"{project}/outcome-types", {"types": TYPES})
+    links = {code: office.admin.post("/api/v1/links", {
+        "name": code.title(), "code": code, "project": office.project})["id"]
+        for code in ("poster", "video")}
+    sell(office, "poster", "10")
+    sell(office, "video", "5000", "EUR")
+    office.cluster.settle()
+    page = office.desk_of_admin(at="#/admin/numbers", timezone_id="UTC")
+    lists = page.locator(".report-links .card > *")
+    expect(page.locator(".report-links h3")).to_have_text(["Not ranked without an exchange rate"])
+    expect(page.locator(".report-summary dt")).to_contain_text(["Net revenue, EUR", "USD"])
+
+    office.admin.post(f"{project}/spend", {"items": [
+        {"link": link, "day": str(today), "amount": "20", "currency": "USD"}
+        for link in links.values()]})
+    page.reload()
+    expect(lists).to_have_text([
+        "Lowest return", "Poster0.50×Earned 10.00 USD, cost 20.00 USD",
+        "Not ranked without an exchange rate", "VideoNo rateEarned 5,000.00 EUR, cost 20.00 USD"])
+    sheets = downloaded_sheets(page)
+    assert [row[3].partition(";")[0] for row in sheets["Summary"] if row[0] == "Return"] == [
+        "No rate"]
+    assert any("No exchange rate to USD" in (row[0] or "") for row in sheets["Summary"])
 
 
 def agent(assigned=20, completed=18, missed=0, reply=(20, 60), rating=(20, 4.6), share=None):
@@ -127,6 +155,7 @@ def test_marked_agents_come_first_and_the_rest_on_request_on_a_phone_in_chinese(
     rows = page.get_by_role("region", name="客服", exact=True).locator("tbody tr")
     expect(rows).to_have_count(8)
     expect(rows.first).to_contain_text("Agent 9")
+    expect(rows.first.locator(".report-marked")).to_be_visible()
     expect(rows.locator("td:has(.report-outlier)")).to_have_text(["异常：9 分钟 同事：30 秒"])
     page.get_by_role("button", name="显示全部 10 位客服").click()
     expect(rows).to_have_count(10)
@@ -151,7 +180,7 @@ def test_a_period_before_the_business_hours_shows_all_hours(office):
     page.reload()
     expect(page.get_by_text("No business hours are recorded for this period")).to_be_visible()
     page.get_by_label("Count times in").select_option("Business hours")
-    expect(page.get_by_text("leave out 1 reply")).to_be_visible()
+    expect(page.get_by_text("1 without recorded hours left out")).to_be_visible()
     expect(tile(page, "First reply time (median)").first).to_have_text("—")
 
 

@@ -32,7 +32,8 @@ export function returnText({ returns, spend }, name) {
     const value = returns[name];
     if (value !== null) {
         const text = name === 'roas'
-            ? `${RATIO.format(Number(value))}×` : moneyText(value, returns.currency);
+            ? `${RATIO.format(Number(value)).replace('-', '−')}×`
+            : moneyText(value, returns.currency);
         return marked(text, returns.converted.includes(name));
     }
     const lacksRate = name === 'net' || (spend && (name === 'roas' || returns.spend === null));
@@ -60,19 +61,26 @@ function exactFigure(name, currency, amounts) {
 /** @type {(value: string, currency: string) => {value: string, text: string}} */
 const amount = (value, currency) => ({ value, text: moneyText(value, currency) });
 
+/** Zero, with as many decimal places as another amount in its currency. */
+export const zeroLike = (/** @type {string | null | undefined} */ sample) =>
+    (0).toFixed(sample?.split('.')[1]?.length ?? 0);
+
 /**
  * A figure of `returns` in a period that may have none, or have them in another currency.
  * @param {API.RevenueFigures} figures
  * @param {ReturnName} name
- * @param {string} currency
+ * @param {API.Returns} like The returns of either period, which give the currency.
  */
-function returnIn(figures, name, currency) {
-    if (name === 'spend' && !figures.spend) return amount('0', currency);
+function returnIn(figures, name, { currency, net, spend }) {
+    const zero = zeroLike(net ?? spend);
+    if (name === 'spend' && !figures.spend) return amount(zero, currency);
     if (figures.returns && (name === 'roas' || figures.returns.currency === currency)) {
         return { value: figures.returns[name], text: returnText(figures, name) };
     }
-    return name === 'net' && figures.revenue.every((each) => each.currency === currency)
-        ? amount(amountsIn(figures, currency)?.net ?? '0', currency) : { value: null, text: '—' };
+    if (name === 'net' && figures.revenue.every((each) => each.currency === currency)) {
+        return amount(amountsIn(figures, currency)?.net ?? zero, currency);
+    }
+    return { value: null, text: name === 'net' || figures.spend ? t('link.returns.noRate') : '—' };
 }
 
 /**
@@ -83,10 +91,14 @@ function returnIn(figures, name, currency) {
  * @returns {KeyFigure}
  */
 export function returnFigure(name, now, before) {
-    const currency = (now.returns ?? before.returns)?.currency ?? '';
-    const figure = exactFigure(t(`link.returns.figure.${name}`), name === 'roas' ? null : currency,
-        [now, before].map((figures) => returnIn(figures, name, currency)));
-    return { ...figure, better: BETTER[name] };
+    const like = /** @type {API.Returns} */ (now.returns ?? before.returns);
+    const amounts = [now, before].map((figures) => returnIn(figures, name, like));
+    const lacksRate = amounts.some(({ text }) => text === t('link.returns.noRate'));
+    return {
+        ...exactFigure(
+            t(`link.returns.figure.${name}`), name === 'roas' ? null : like.currency, amounts),
+        better: BETTER[name], gap: lacksRate && 'noRate',
+    };
 }
 
 /**
@@ -99,10 +111,11 @@ export function returnFigure(name, now, before) {
 export function currencyFigures(now, before) {
     const currencies = [...new Set([...now.revenue, ...before.revenue].map((x) => x.currency))];
     return currencies.slice(0, MAX_CURRENCIES).map((currency) => {
-        const refunds = amountsIn(now, currency)?.refunds;
+        const [own, earlier] = [now, before].map((figures) => amountsIn(figures, currency));
+        const [refunds, zero] = [own?.refunds, zeroLike((own ?? earlier).net)];
         return {
-            ...exactFigure(t('link.revenue.netIn', { currency }), null, [now, before]
-                .map((figures) => amount(amountsIn(figures, currency)?.net ?? '0', currency))),
+            ...exactFigure(t('link.revenue.netIn', { currency }), null,
+                [own, earlier].map((each) => amount(each?.net ?? zero, currency))),
             better: currencies.length > 1 ? 0 : 1,
             remark: Number(refunds) > 0 && t('link.revenue.afterRefunds',
                 { amount: moneyText(refunds, currency).replace('\u00a0', ' ') }),

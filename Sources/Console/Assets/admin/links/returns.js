@@ -52,8 +52,8 @@ export function returnsSection({ paid, links }, { before, gap, href, isProject }
     const section = tableSection(title, href, 'return-on-ad-spend.csv',
         h('p.hint', t('link.returns.hint')),
         keyTiles(FIGURES.map((name) => (
-            { ...returnFigure(name, paid, before?.paid ?? NOTHING), gap, remark: exact(paid, name) }
-        ))),
+            { ...returnFigure(name, paid, before?.paid ?? NOTHING), remark: exact(paid, name) }
+        )), gap),
         isProject && table(title,
             [t('link.revenue.link'), ...FIGURES.map((name) =>
                 ({ name: t(`link.returns.figure.${name}`), isNumeric: true }))],

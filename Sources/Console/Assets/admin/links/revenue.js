@@ -67,7 +67,7 @@ function keyFigures({ types, total }, before, gap) {
     const converted = isMixed({ currencies, total })
         ? [{ ...returnFigure('net', total, before), name: convertedName(total) }] : [];
     return keyTiles([...converted, ...currencyFigures(total, before),
-        ...counted.slice(0, MAX_TYPES).map(count)].map((each) => ({ ...each, gap })));
+        ...counted.slice(0, MAX_TYPES).map(count)], gap);
 }
 
 /** A figure of `rows`, which are [label, figures]. */

@@ -108,8 +108,12 @@ function cell(row, { unit, value, note, mark, usual }) {
 
 /** `last` is an optional column of text, as [name, cell(row)]. */
 function agentTable(label, columns, rows, last = []) {
+    // On a narrow screen, a marked column can be out of sight.
+    const marked = (row) => columns.filter(({ mark }) => Object.hasOwn(row.marks ?? {}, mark))
+        .map(({ name }) => h('span.hint.report-marked', name));
     const cells = (row) => [
-        noted(h('bdi', labelled(row.agent)), !row.isMember && t('report.formerMember')),
+        [noted(h('bdi', labelled(row.agent)), !row.isMember && t('report.formerMember')),
+            marked(row)],
         ...columns.map((column) => cell(row, column)), ...last.slice(1).map((make) => make(row))];
     const names = columns.map(({ name }) => ({ name, isNumeric: true }));
     return table(label, [t('common.agent'), ...names, ...last.slice(0, 1)], drawEach(rows, cells),

@@ -6,7 +6,7 @@ import { loadTexts, t } from '../../lib/i18n.js';
 import { workbookOf, XLSX } from '../../lib/workbook/writer.js';
 import { seriesValues } from '../charts/timechart.js';
 import { SHARE } from '../charts/units.js';
-import { amountsIn } from '../links/moneyfigures.js';
+import { amountsIn, returnText } from '../links/moneyfigures.js';
 import { toLocal, zone } from '../zone.js';
 import { agentRows, mainColumns, workloadColumns } from './agenttable.js';
 import { summaryFigures, workloadFigures } from './keyfigures.js';
@@ -26,17 +26,27 @@ function cell(unit, value) {
 /** @param {string} time */
 const localTime = (time) => toLocal(Date.parse(time)).replace('T', ' ');
 
-/** @type {(report: Report, filters: string[][]) => Cell[][]} */
-function summaryRows(report, filters) {
+/** What a figure's tile says besides its comparison, and its text if it is converted or missing. */
+function remarkOf(/** @type {import('./types.js').KeyFigure} */ { remark, missing, value }) {
+    const text = missing !== '—' && (value === null || missing?.startsWith('≈')) && missing;
+    return [text, remark].flat().filter(Boolean)
+        .map((each) => (each instanceof Node ? each.textContent : each)).join('; ') || null;
+}
+
+/** @type {(report: Report, filters: string[][], notes: string[]) => Cell[][]} */
+function summaryRows(report, filters, notes) {
     const periods = [report.totals, report.before.totals];
     return [
-        [report.totals.project.name, t('report.file.period'), t('report.file.previous')],
+        [report.totals.project.name, t('report.file.period'), t('report.file.previous'),
+            t('report.file.notes')],
         ...['from', 'to'].map((end) =>
             [t(`report.file.${end}`), ...periods.map((each) => localTime(each[end]))]),
         [t('range.zone'), zone()], ...filters, [],
         ...[...summaryFigures(report), ...workloadFigures(report)].map((figure) => [
             figure.unit.column(figure.name), cell(figure.unit, figure.value),
-            figure.gap ? t(`report.gap.${figure.gap}`) : cell(figure.unit, figure.before)]),
+            figure.gap ? t(`report.gap.${figure.gap}`) : cell(figure.unit, figure.before),
+            remarkOf(figure)]),
+        [], ...notes.map((note) => [note]),
     ];
 }
 
@@ -72,7 +82,8 @@ function linkSheet(links) {
         ...linkRows(links).map(({ name, clicks, starts, figures }) => [
             name, clicks, starts,
             ...currencies.map((currency) => cell(null, amountsIn(figures, currency)?.net ?? 0)),
-            ...names.map((key) => cell(null, figures.returns?.[key])),
+            ...names.map((key) => cell(null, figures.returns?.[key])
+                ?? (returnText(figures, key).replace('—', '') || null)),
             figures.returns?.currency ?? null]),
     ];
 }
@@ -97,11 +108,12 @@ function chartSheet(charts) {
  * @param {Report} report
  * @param {any[]} charts The arguments of `timeChart`.
  * @param {string[][]} filters The name and value of each filter that is set.
+ * @param {string[]} notes The page's paragraphs that qualify the figures.
  */
-export function saveReport(report, charts, filters) {
+export function saveReport(report, charts, filters, notes) {
     const hasLinks = report.links && linkRows(report.links).length > 0 && !report.agent;
     const sheets = [
-        { name: t('report.summary'), rows: summaryRows(report, filters) },
+        { name: t('report.summary'), rows: summaryRows(report, filters, notes) },
         { name: t('report.agents'), rows: agentSheet(report) },
         ...(hasLinks ? [{ name: t('report.links.title'), rows: linkSheet(report.links) }] : []),
         { name: t('report.file.charts'), rows: chartSheet(charts) },

@@ -36,11 +36,14 @@ function makers(/** @type {Report} */ { totals, before: previous, agent, gaps, i
     });
     /** @param {string} key */
     const time = (key) => {
-        const { count, p90, outside } = now[key];
-        const remark = [count > 0 && t('report.p90Is', { time: TIME.text(p90) }),
-            inBusinessHours && key !== 'assignment' && h('span.hint', outside
-                ? t('report.hours.outside', { count: outside }) : t('report.hours.business'))];
-        const isPartial = now[key].unrecorded > 0 || before?.[key].unrecorded > 0;
+        const { count, p90, outside, unrecorded } = now[key];
+        const remark = [
+            count > 0 && t('report.p90Is', { time: TIME.text(p90) }),
+            inBusinessHours && key !== 'assignment' && t('report.hours.business'),
+            outside > 0 && t('report.hours.outside', { count: outside }),
+            unrecorded > 0 && t('report.hours.unknown', { count: unrecorded }),
+        ].filter(Boolean).map((line) => h('span.hint', line));
+        const isPartial = unrecorded > 0 || before?.[key].unrecorded > 0;
         return figure(t('report.medianOf', { name: t(`report.time.${key}`) }), TIME,
             (each) => each[key].median,
             { better: -1, remark, gap: gaps.totals || (isPartial && 'unrecordedHours') });
@@ -58,7 +61,7 @@ export function summaryFigures(report) {
         figure(volumeName(report.agent), COUNT, (each) => each.sessions,
             { remark: t('report.completedCount', { count: now.completed }) }),
         time('firstReply'), ...ratingFigures(report),
-        ...revenueFigures(report).map((each) => ({ ...each, gap: report.gaps.links })),
+        ...revenueFigures(report).map((each) => ({ ...each, gap: report.gaps.links || each.gap })),
     ];
 }
 
@@ -81,7 +84,7 @@ function revenueFigures({ links, before: previous, agent }) {
     const sells = links?.outcomes?.types.some((/** @type {any} */ type) => type.kind === 'sale');
     const byCurrency = currencyFigures(now, before);
     const zero = { name: t('link.returns.figure.net'), unit: COUNT, value: 0, before: 0 };
-    const revenue = total && total.value !== null ? [total] : byCurrency;
+    const revenue = total && !total.gap ? [total] : byCurrency;
     return [
         ...(revenue.length || !sells ? revenue : [zero]),
         ...(now.spend || before.spend ? [{

@@ -4,13 +4,13 @@ import { h } from '../../lib/dom.js';
 import { labelled } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { moneyText } from '../../lib/money.js';
-import { NOTHING, returnText } from '../links/moneyfigures.js';
+import { NOTHING, returnText, zeroLike } from '../links/moneyfigures.js';
 import { rateNotes } from '../links/returns.js';
 import { parameter } from '../page.js';
 
 await loadTexts('report');
 
-/** The most links that each of the two lists shows. */
+/** The most links that each list shows. */
 const LISTED = 3;
 
 /**
@@ -40,39 +40,59 @@ export function linkRows({ items, outcomes }) {
 /** @param {LinkRow} row */
 const startsText = ({ clicks, starts }) => t('report.links.clicks', { count: clicks, starts });
 
+/** @param {API.RevenueFigures} figures */
+const revenueText = ({ revenue }) =>
+    revenue.map((each) => moneyText(each.net, each.currency)).join(' + ');
+
 /**
- * A ranking gives each link a `size`, which is null if it cannot be ranked, a `text` and a `note`.
- * @typedef {Record<'size' | 'text' | 'note', (row: LinkRow) => any> & {name: string}} Ranking
- * @param {any} outcomes
+ * @typedef {object} Ranking
+ * @property {string} name
+ * @property {(row: LinkRow) => boolean} [includes] By default, it has every link.
+ * @property {(row: LinkRow) => string | number | null} size Null if that needs a missing rate.
+ * @property {(size: number) => boolean} isGood Whether a link can be among the best.
+ * @property {(row: LinkRow) => string} text
+ * @property {(row: LinkRow) => string} note
+ */
+
+/** @type {Ranking} */
+const BY_RETURN = {
+    name: 'return', includes: ({ figures }) => Boolean(figures.spend),
+    size: ({ figures }) => figures.returns?.roas ?? null, isGood: (size) => size >= 1,
+    text: ({ figures }) => returnText(figures, 'roas'),
+    note: ({ figures }) => t('report.links.earned', {
+        net: figures.returns?.net === null ? revenueText(figures) : returnText(figures, 'net'),
+        spend: returnText(figures, 'spend'),
+    }),
+};
+
+/** @type {Ranking} */
+const BY_STARTS = {
+    name: 'starts', size: (row) => row.starts, isGood: (size) => size > 0, text: () => '',
+    note: startsText,
+};
+
+/**
+ * Amounts are compared only in one currency: their own if all have the same, or else by rates.
+ * @param {API.RevenueFigures} all The revenue of all links.
  * @returns {Ranking}
  */
-function rankingOf(outcomes) {
-    if (outcomes?.paid) {
-        return {
-            name: 'return', size: ({ figures }) => figures.returns?.roas ?? null,
-            text: ({ figures }) => returnText(figures, 'roas'),
-            note: ({ figures }) => t('report.links.earned',
-                { net: returnText(figures, 'net'), spend: returnText(figures, 'spend') }),
-        };
-    }
-    if (!outcomes?.attributed.revenue.length) {
-        return { name: 'starts', size: (row) => row.starts, text: () => '', note: startsText };
-    }
-    // Without every rate, the links are ranked in the currency with the most sales.
-    const { returns, revenue: [{ currency }] } = outcomes.attributed;
-    const isConverted = returns && returns.net !== null;
+function byRevenue({ revenue: [first, ...others] }) {
     /** @param {LinkRow} row */
-    const net = ({ figures }) => (isConverted ? figures.returns?.net
-        : figures.revenue.find((each) => each.currency === currency)?.net) ?? '0';
-    return {
-        name: 'revenue', size: net, note: startsText,
-        text: (row) => {
-            const { revenue } = row.figures;
-            if (!revenue.length) return moneyText('0', isConverted ? returns.currency : currency);
-            return isConverted ? returnText(row.figures, 'net')
-                : revenue.map((each) => moneyText(each.net, each.currency)).join(' + ');
-        },
+    const size = ({ figures: { revenue, returns } }) => {
+        if (!revenue.length) return 0;
+        return others.length ? returns?.net ?? null : revenue[0].net;
     };
+    return {
+        name: 'revenue', size, isGood: (net) => net > 0, note: startsText,
+        text: (row) => (others.length && size(row) ? returnText(row.figures, 'net')
+            : revenueText(row.figures) || moneyText(zeroLike(first.net), first.currency)),
+    };
+}
+
+/** @type {(outcomes: any) => Ranking} */
+function rankingOf(outcomes) {
+    if (outcomes?.paid) return BY_RETURN;
+    return outcomes?.attributed.revenue.length ? byRevenue(outcomes.attributed) : BY_STARTS;
 }
 
 /** The address of a report on links, for the period that this page shows. */
@@ -89,21 +109,27 @@ function reportAddress(/** @type {string} */ path, /** @type {string[][]} */ mor
 export function linkSection(report) {
     const rows = linkRows(report);
     if (!rows.length) return null;
-    const { name, size, text, note } = rankingOf(report.outcomes);
-    const ranked = rows.filter((row) => size(row) !== null).sort((a, b) => size(b) - size(a));
-    const best = ranked.slice(0, Math.min(LISTED, Math.ceil(ranked.length / 2)));
-    const worst = ranked.slice(best.length).slice(-LISTED).reverse();
-    /** @type {(end: string, links: LinkRow[]) => unknown} */
-    const list = (end, links) => links.length > 0 && [
-        h('h3', t(`report.links.${end}.${name}`)),
-        h('ol', links.map((row) => h('li',
+    const { name, includes = () => true, size, isGood, text, note } = rankingOf(report.outcomes);
+    const value = (/** @type {LinkRow} */ row) => Number(size(row));
+    const unranked = rows.filter((row) => includes(row) && size(row) === null);
+    const ranked = rows.filter((row) => includes(row) && size(row) !== null)
+        .sort((a, b) => value(b) - value(a));
+    const middle = ranked[Math.ceil(ranked.length / 2) - 1];
+    const upper = ranked.filter((row) => isGood(value(row)) && value(row) >= value(middle));
+    /** @type {(title: string, links: LinkRow[]) => unknown} */
+    const list = (title, links) => links.length > 0 && [
+        h('h3', title),
+        h('ol', links.slice(0, LISTED).map((row) => h('li',
             h('a', { href: reportAddress(`${row.id}/report`), dir: 'auto' }, row.name),
-            h(name === 'return' && size(row) < 1 ? 'strong.report-worse' : 'strong', text(row)),
+            h(name === 'return' && links !== unranked && !isGood(value(row))
+                ? 'strong.report-worse' : 'strong', text(row)),
             h('span.hint', note(row)))))];
     return h('section.report-section.report-links',
         h('header', h('h2', t('report.links.title')),
             h('a', { href: reportAddress('compare', [['project', report.project]]) },
                 t('report.links.all'))),
-        ranked.length > 0 && h('div.card', list('best', best), list('worst', worst)),
+        h('div.card', list(t(`report.links.best.${name}`), upper),
+            list(t(`report.links.worst.${name}`), ranked.slice(upper.length).reverse()),
+            list(t('report.links.unranked'), unranked)),
         rateNotes(report.outcomes, report.project));
 }

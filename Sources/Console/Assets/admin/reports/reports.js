@@ -20,6 +20,8 @@ import {
 } from './view.js';
 
 const TIMES = ['assignment', 'firstReply', 'resolution'];
+/** The paragraphs that qualify the figures. The download repeats them. */
+const NOTES = '.report-note, .alarm, .report-summary > p, .report-links > p';
 const HOURS = ['business', 'all'];
 
 /** Shows the reports. */
@@ -89,6 +91,9 @@ export function openReports(page) {
             hours.value = inBusinessHours ? 'business' : 'all';
             const chosen = filters.filter(({ node, control }) => !node.hidden && control.value)
                 .map(({ name, control }) => [name, control.selectedOptions[0].text]);
+            const save = ({ target }) => saveReport(report, charts, chosen,
+                [...target.closest('.report-body').querySelectorAll(NOTES)]
+                    .map((each) => each.textContent));
             return [
                 hoursNote && h('p.report-note', { role: 'status' }, hoursNote),
                 totals.alert && h('p.alarm', { role: 'alert' }, t('report.alert', {
@@ -96,9 +101,9 @@ export function openReports(page) {
                     before: percent(totals.before.successRate),
                 })),
                 h('section.report-section.report-summary',
-                    h('header', h('h2', t('report.summary')), h('button',
-                        { type: 'button', onclick: () => saveReport(report, charts, chosen) },
-                        icon('download'), t('report.download'))),
+                    h('header', h('h2', t('report.summary')),
+                        h('button', { type: 'button', onclick: save },
+                            icon('download'), t('report.download'))),
                     keyTiles(summaryFigures(report)), note,
                     ofKind.kind && h('p.hint', t('report.kindHint'))),
                 h('div.report-answers', agentSection(report),
@@ -143,9 +148,8 @@ function hoursOf({ all, hasBusinessHours }) {
         return { inBusinessHours: false, note: t('report.hours.none') };
     }
     const inBusinessHours = chosen ? chosen === 'business' : hasBusinessHours;
-    const note = inBusinessHours && unrecorded > 0
-        && t('report.hours.unrecorded', { count: unrecorded });
-    return { inBusinessHours, note };
+    const isPartial = Object.values(all.businessHours).some((times) => times.unrecorded > 0);
+    return { inBusinessHours, note: inBusinessHours && isPartial && t('report.hours.unrecorded') };
 }
 
 /** The arguments of each `timeChart`. */

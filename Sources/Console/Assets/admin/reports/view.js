@@ -145,9 +145,12 @@ export function compared(name, unit, value, before, { better = 0, remark, gap, m
     return [name, (value === null && missing) || shown(unit, value), [versus, h('span', remark)]];
 }
 
-/** Tiles for figures with the fields of `compared`. One without a `before` has no comparison. */
-export const keyTiles = (figures) => tiles(figures.map((each) => ('before' in each
-    ? compared(each.name, each.unit, each.value, each.before, each)
+/**
+ * Tiles for figures with the fields of `compared`. One without a `before` has no comparison, and
+ * `gap` rules out those of all.
+ */
+export const keyTiles = (figures, gap) => tiles(figures.map((each) => ('before' in each
+    ? compared(each.name, each.unit, each.value, each.before, { ...each, gap: gap || each.gap })
     : [each.name, shown(each.unit, each.value), each.remark])));
 
 function change(unit, value, before, better) {
