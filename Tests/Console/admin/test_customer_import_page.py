@@ -168,6 +168,7 @@ def test_a_text_gets_what_the_sheet_shows_and_a_number_keeps_its_digits(office: 
         page.get_by_label(f"Import {name} as").select_option(label="New field: Text")
     first = page.get_by_role("row", name="584123456").last
     expect(first).to_contain_text("15%33.33 €8613812345678Dec-262026")
+    expect(page.locator(".import-samples").nth(2)).to_have_text("15%")
     page.get_by_label("Import Credit as").select_option(label="New field: Number")
     page.get_by_label("Import Since as").select_option(label="New field: Date")
     expect(first).to_contain_text("1 Dec 2026")

@@ -59,8 +59,7 @@ export function columnChooser(optionsOf, repeatable, changed) {
                 onchange: () => choose(column.number, control.value),
             }, h('option', { value: 'ignore' }, t('importing.ignore')), optionsOf(column, columns));
             controls.set(column.number, control);
-            return [h('bdi', name),
-                h('span.import-samples', { dir: 'auto' }, column.samples.join(' · ')), control];
+            return [h('bdi', name), h('span.import-samples', { dir: 'auto' }), control];
         });
         node.replaceChildren(table(t('importing.columns'),
             [t('importing.column'), t('importing.samples'), t('importing.target')], rows, []));
@@ -69,9 +68,12 @@ export function columnChooser(optionsOf, repeatable, changed) {
     /** @param {{columns?: API.ImportColumn[], warnings?: API.ImportWarning[]}} preview */
     function show({ columns = [], warnings = [] }) {
         if (!controls.size) build(columns);
-        for (const { number, target } of columns) {
+        for (const { number, target, samples } of columns) {
             const control = controls.get(number);
             if (!control) continue;
+            // A sheet's cells are read by the column's target, so their texts can change.
+            control.closest('tr')?.querySelector('.import-samples')
+                ?.replaceChildren(samples.join(' · '));
             // Another manager may have added a field since the options were built.
             if (![...control.options].some(({ value }) => value === target)) {
                 control.append(h('option', { value: target }, target));
