@@ -26,10 +26,15 @@ function cell(unit, value) {
 /** @param {string} time */
 const localTime = (time) => toLocal(Date.parse(time)).replace('T', ' ');
 
-/** What a figure's tile says besides its comparison, and its text if it is converted or missing. */
-function remarkOf(/** @type {import('./types.js').KeyFigure} */ { remark, missing, value }) {
+/**
+ * What a figure's tile says besides its comparison, and its texts that are converted or missing.
+ * @param {import('./types.js').KeyFigure} figure
+ */
+function remarkOf({ remark, missing, value, before, unit, gap }) {
     const text = missing !== '—' && (value === null || missing?.startsWith('≈')) && missing;
-    return [text, remark].flat().filter(Boolean)
+    const was = !gap && typeof before === 'number' ? unit.text(before) : '';
+    return [text, was.startsWith('≈') && t('report.change.was', { before: was }), remark]
+        .flat().filter(Boolean)
         .map((each) => (each instanceof Node ? each.textContent : each)).join('; ') || null;
 }
 
@@ -78,13 +83,15 @@ function linkSheet(links) {
         [t('link.revenue.link'), t('link.people'), t('link.starts'),
             ...currencies.map((currency) => t('link.revenue.netIn', { currency })),
             ...names.map((name) => t(`link.returns.figure.${name}`)),
-            names.length ? t('report.file.currency') : null],
+            ...(names.length ? [t('report.file.currency'), t('report.file.converted')] : [])],
         ...linkRows(links).map(({ name, clicks, starts, figures }) => [
             name, clicks, starts,
             ...currencies.map((currency) => cell(null, amountsIn(figures, currency)?.net ?? 0)),
             ...names.map((key) => cell(null, figures.returns?.[key])
                 ?? (returnText(figures, key).replace('—', '') || null)),
-            figures.returns?.currency ?? null]),
+            figures.returns?.currency ?? null,
+            figures.returns?.converted.map((key) => t(`link.returns.figure.${key}`)).join('; ')
+                || null]),
     ];
 }
 

@@ -84,7 +84,9 @@ function revenueFigures({ links, before: previous, agent }) {
     const sells = links?.outcomes?.types.some((/** @type {any} */ type) => type.kind === 'sale');
     const byCurrency = currencyFigures(now, before);
     const zero = { name: t('link.returns.figure.net'), unit: COUNT, value: 0, before: 0 };
-    const revenue = total && !total.gap ? [total] : byCurrency;
+    const isOne = byCurrency.length === 1;
+    const revenue = total && !total.gap
+        ? [{ ...total, remark: isOne && byCurrency[0].remark }] : byCurrency;
     return [
         ...(revenue.length || !sells ? revenue : [zero]),
         ...(now.spend || before.spend ? [{

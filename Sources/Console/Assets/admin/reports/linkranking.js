@@ -8,9 +8,9 @@ import { NOTHING, returnText, zeroLike } from '../links/moneyfigures.js';
 import { rateNotes } from '../links/returns.js';
 import { parameter } from '../page.js';
 
-await loadTexts('report');
+await Promise.all([loadTexts('link'), loadTexts('report')]);
 
-/** The most links that each list shows. */
+/** The most links that the lists of the best and the worst show. */
 const LISTED = 3;
 
 /**
@@ -76,7 +76,10 @@ const BY_STARTS = {
  * @param {API.RevenueFigures} all The revenue of all links.
  * @returns {Ranking}
  */
-function byRevenue({ revenue: [first, ...others] }) {
+function byRevenue({ revenue: [first, ...others], returns: total }) {
+    const isConverted = total && others.length > 0;
+    const zero = isConverted ? moneyText(zeroLike(total.net), total.currency)
+        : moneyText(zeroLike(first.net), first.currency);
     /** @param {LinkRow} row */
     const size = ({ figures: { revenue, returns } }) => {
         if (!revenue.length) return 0;
@@ -85,7 +88,7 @@ function byRevenue({ revenue: [first, ...others] }) {
     return {
         name: 'revenue', size, isGood: (net) => net > 0, note: startsText,
         text: (row) => (others.length && size(row) ? returnText(row.figures, 'net')
-            : revenueText(row.figures) || moneyText(zeroLike(first.net), first.currency)),
+            : revenueText(row.figures) || zero),
     };
 }
 
@@ -119,7 +122,7 @@ export function linkSection(report) {
     /** @type {(title: string, links: LinkRow[]) => unknown} */
     const list = (title, links) => links.length > 0 && [
         h('h3', title),
-        h('ol', links.slice(0, LISTED).map((row) => h('li',
+        h('ol', links.slice(0, links === unranked ? Infinity : LISTED).map((row) => h('li',
             h('a', { href: reportAddress(`${row.id}/report`), dir: 'auto' }, row.name),
             h(name === 'return' && links !== unranked && !isGood(value(row))
                 ? 'strong.report-worse' : 'strong', text(row)),
@@ -131,5 +134,7 @@ export function linkSection(report) {
         h('div.card', list(t(`report.links.best.${name}`), upper),
             list(t(`report.links.worst.${name}`), ranked.slice(upper.length).reverse()),
             list(t('report.links.unranked'), unranked)),
+        unranked.length > 0 && !report.outcomes.total.returns && h('p', h('a',
+            { href: `#/admin/links/spend?project=${report.project}` }, t('link.returns.setRates'))),
         rateNotes(report.outcomes, report.project));
 }
