@@ -57,6 +57,7 @@ struct WaitWatch {
 
     private var state = ReplicatedState()
     private var time = LogTime(milliseconds: 0)
+    private var index: Int64 = 0
     private var clock: Int64 = 0
     private var isStaffed = false
     /// Since when the project has been open without anybody present.
@@ -75,6 +76,7 @@ struct WaitWatch {
 
     /// Takes the next committed command.
     mutating func commits(_ entry: Entry) throws(Violation) {
+        index = Int64(entry.index.rawValue)
         var applied = Applied()
         let (epoch, earlier) = (state.routing.epoch, time)
         let command: Command
@@ -155,6 +157,12 @@ struct WaitWatch {
         unstaffedSince = !isPresent && isOpen ? unstaffedSince ?? time : nil
     }
 
+    /// Whether the customer wrote, edited a message or asked for a person in this entry. Some of
+    /// these leave no item in the history.
+    private func hasWritten(_ id: SessionID) -> Bool {
+        state.routing.session(id)?.writtenIndex == index
+    }
+
     /// A session has changed.
     private mutating func observe(_ id: SessionID, _ items: [NewItem], _ earlier: ProjectSettings) {
         let session = state.routing.session(id)
@@ -175,9 +183,9 @@ struct WaitWatch {
                 lastStart: (clock, time))
         }
         var tenure = tenures[id]!
+        // Within one entry, the assignment may have come last.
+        if hasWritten(id) { tenure.isOnHold = assignment != nil && session.timer.isOnHold }
         for item in own[(assignment.map { $0 + 1 } ?? 0)...] {
-            if case .inbound = item.what { tenure.isOnHold = false }
-            if case .edited = item.what { tenure.isOnHold = false }
             guard item.mayRestartWait else { continue }
             (tenure.lastStart, tenure.isOnHold) = (
                 (clock, time), tenure.isOnHold && session.timer.isOnHold
@@ -222,9 +230,8 @@ struct WaitWatch {
         if case .rerouted(let agent, let reason) = item.what, !(reason == .gone && hasWoken) {
             counts.moves[reason, default: 0] += 1
             (wait.isRequeued, _) = (true, wait.missedBy.insert(agent))
-            let isWritten = items.contains { $0.session == id && $0.item.isCustomers }
             if let tenure = tenures[id], tenure.agent == agent {
-                guard !tenure.isOnHold || isWritten || reason == .unopened else {
+                guard !tenure.isOnHold || hasWritten(id) || reason == .unopened else {
                     throw Violation("session \(id) moves although a person chose its absent agent")
                 }
                 try checkTime(of: id, tenure, reason, before[agent] ?? absences[agent], settings)
@@ -348,14 +355,6 @@ struct WaitWatch {
 
 extension HistoryItem {
     fileprivate var isWaking: Bool { if case .woke = what { true } else { false } }
-
-    /// Whether the customer wrote or edited a message.
-    fileprivate var isCustomers: Bool {
-        switch what {
-        case .inbound, .edited: true
-        default: false  // Only these end a hold.
-        }
-    }
 
     /// Whether it can end a wait and begin the next within one entry.
     fileprivate var mayRestartWait: Bool {
