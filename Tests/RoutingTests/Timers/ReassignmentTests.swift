@@ -94,6 +94,44 @@ import Wire
         #expect([kept, freed].map(day.owner) == [0, 1])
     }
 
+    @Test func `A late session moves when its customer loses the tag that chose its pool`() throws {
+        var day = Workday(2) { $0.timers.firstReplyMilliseconds = 60_000 }
+        var tag = CustomerTag(name: "vip")
+        tag.pool = day.world.pool(day.project, "vip", MemberRule(agents: [day[0]]))
+        day.world.done(.profile(.setSchema(day.project, by: nil, CustomerSchema(tags: [tag]))))
+        let session = day.write()
+        let chat = Chat(project: day.project, user: TelegramID(1))
+        var change = ProfileChange()
+        change.addTags = [1]
+        day.world.done(.profile(.change(chat, by: nil, change)))
+        day.pass(seconds: 60)
+        #expect(day.owner(session) == 0 && day.isAlerted(session))
+        (change.replacesTags, change.addTags) = (true, [])
+        day.world.done(.profile(.change(chat, by: nil, change)))
+        #expect(day.owner(session) == 1)
+        try day.check()
+    }
+
+    @Test func `Sending an earlier reply again leaves the colleague their full time`() throws {
+        var day = Workday(3) { $0.timers.firstReplyMilliseconds = 60_000 }
+        day.pass(seconds: 600)
+        let session = day.write()
+        let reply = OutboxID(day.world.done(.reply(session, by: day[0], text: "hello")))
+        day.world.done(.startSending([reply], epoch: day.world.state.epoch))
+        day.world.done(
+            .finishSending(
+                reply, epoch: day.world.state.epoch, .failed(reason: "no", unreachable: nil)))
+        day.world.done(.giveBack(session, by: day[0], version: day.world.version(session)))
+        day.pass(seconds: 30)
+        day.world.done(.resend(reply, by: day[1]))
+        #expect(day.world.state.session(session)!.isAnswered)
+        day.pass(seconds: 29)
+        #expect(day.owner(session) == 1)
+        try day.check()
+        day.pass(seconds: 1)
+        #expect(day.owner(session) == 2 && day.moves(session) == [.unanswered])
+    }
+
     @Test(arguments: ["complete", "unassign", "withdraw"])
     func `Taking an action back does not stop the first-reply timer`(action: String) throws {
         var day = Workday(2) { $0.timers.firstReplyMilliseconds = 120_000 }

@@ -114,6 +114,14 @@ struct ProjectTimers: Equatable, Sendable {
         return isPlain && attendance(of: entry.agent).absentSince == nil ? nil : entry.agent
     }
 
+    /// Whether a session that is in `late` stays there, but now waits for other colleagues.
+    func isRedirected(_ session: borrowing Session) -> Bool {
+        guard case .at(_, let old)? = entries[session.id]?.late,
+            case .at(_, let new)? = Self.entry(of: session)?.late
+        else { return false }
+        return old != new
+    }
+
     /// Whether the index agrees with a session. For tests.
     func isCurrent(for session: Session) -> Bool { entries[session.id] == Self.entry(of: session) }
 

@@ -66,6 +66,7 @@ extension RoutingState {
     /// Brings the index up to date with a session that is being stored.
     mutating func indexTimers(of session: borrowing Session, in slot: Int) {
         let lateCount = rooms[slot].timers.late.count
+        if lateCount > 0, rooms[slot].timers.isRedirected(session) { noteDrain(slot) }
         let (old, new) = rooms[slot].timers.update(session)
         if let old, old != new { scheduleTimers(of: old, in: slot) }
         if let new { scheduleTimers(of: new, in: slot) }

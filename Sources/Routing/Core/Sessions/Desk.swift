@@ -110,14 +110,17 @@ extension RoutingState {
     }
 
     /// Stops the timers of an unanswered session. The caller starts the auto-complete timer.
-    mutating func markAnswered(_ session: inout Session, in slot: Int) {
+    /// Without `endsWait`, the time of its agent and the count of its moves go on.
+    mutating func markAnswered(_ session: inout Session, in slot: Int, endsWait: Bool = true) {
         unwatch(&session)
-        session.timer.endWait()
+        if endsWait {
+            session.timer.endWait()
+            session.forgetNeglect(byHand: session.isByHand)
+        }
         forgetUntold(&session)
         wake(session, in: slot)
         session.restsFrom = nil
         session.wokeAt = nil
-        session.forgetNeglect(byHand: session.isByHand)
         session.isAnswered = true
         session.unread = 0
     }

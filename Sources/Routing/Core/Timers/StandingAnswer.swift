@@ -141,7 +141,9 @@ extension RoutingState {
     /// An earlier message answers the session after all, and the auto-complete timer starts.
     mutating func restoreAnswer(in session: inout Session) {
         let slot = roomSlots[session.project]!
-        markAnswered(&session, in: slot)
+        // An earlier message is not the answer of the colleague who was asked for.
+        let goesOn = session.awaitsColleague && level.has(.unifiedReassignment)
+        markAnswered(&session, in: slot, endsWait: !goesOn)
         session.restsFrom = now.time
         rest(session, in: slot)
     }
