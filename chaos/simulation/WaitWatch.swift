@@ -48,6 +48,9 @@ struct WaitWatch {
         var moves: UInt32 = 0
         /// Whether a timer put the session into the queue.
         var isRequeued = false
+        /// Whether the session was left unopened after the last answer. That is a miss, although
+        /// the customer does not wait yet.
+        var isAhead = false
     }
 
     private struct Absence {
@@ -193,7 +196,11 @@ struct WaitWatch {
         }
         if session.isAnswered { tenure.needsFirstReply = false }
         if session.isAnswered, !session.timer.isOnHold { tenure.isOnHold = false }
-        if session.isAnswered, !session.awaitsColleague { waits[id] = nil }
+        if !session.isAnswered {
+            waits[id]?.isAhead = false
+        } else if !session.awaitsColleague, waits[id]?.isAhead != true {
+            waits[id] = nil
+        }
         if session.timer.expired != nil || session.timer.isOutOfMoves {
             waits[id, default: Wait()].missedBy.insert(agent)
         }
@@ -230,6 +237,7 @@ struct WaitWatch {
         if case .rerouted(let agent, let reason) = item.what, !(reason == .gone && hasWoken) {
             counts.moves[reason, default: 0] += 1
             (wait.isRequeued, _) = (true, wait.missedBy.insert(agent))
+            if reason == .unopened { wait.isAhead = state.routing.session(id)?.isAnswered == true }
             if let tenure = tenures[id], tenure.agent == agent {
                 guard !tenure.isOnHold || hasWritten(id) || reason == .unopened else {
                     throw Violation("session \(id) moves although a person chose its absent agent")

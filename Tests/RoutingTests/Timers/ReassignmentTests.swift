@@ -345,6 +345,27 @@ import Wire
         #expect(day.owner(session) == 0)
     }
 
+    @Test func `The colleague's return also ends the hold of an answered session`() throws {
+        var day = Workday(2)
+        day.goOffline(1)
+        let session = day.write()
+        let reply = day.world.done(.reply(session, by: day[0], text: "."))
+        day.transfer(session, to: 1)
+        day.pass(seconds: 3600)
+        #expect(!day.world.state.session(session)!.isAlerted)
+        try day.check()
+        day.show(1)
+        day.goOffline(1)
+        day.world.done(.startSending([OutboxID(reply)], epoch: day.world.state.epoch))
+        day.world.done(
+            .finishSending(
+                OutboxID(reply), epoch: day.world.state.epoch,
+                .failed(reason: "no", unreachable: nil)))
+        day.pass(seconds: 900)
+        #expect(day.owner(session) == 0)
+        try day.check()
+    }
+
     // MARK: Reply target
 
     @Test func `A missed target moves a later message, and each agent has the full time`() throws {

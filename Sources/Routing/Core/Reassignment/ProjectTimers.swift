@@ -43,7 +43,8 @@ struct ProjectTimers: Equatable, Sendable {
     /// What the index knows about a session.
     private struct Entry: Equatable, Sendable {
         var agent: AgentID
-        /// Nil unless the customer waits. The timers for a reply are copies of it.
+        /// Nil unless the customer waits or the session is on hold. The timers for a reply are
+        /// copies of it.
         var absence: Running?
         var hasFirstReply = false
         var hasOverdue = false
@@ -162,18 +163,22 @@ struct ProjectTimers: Equatable, Sendable {
 
     private static func entry(of session: borrowing Session) -> Entry? {
         let waits = session.waitsForAgent
-        guard let agent = session.owner, waits || session.timer.openStart != nil else { return nil }
+        guard let agent = session.owner,
+            waits || session.timer.openStart != nil || session.timer.isOnHold
+        else { return nil }
         var timer = Running(
             timer: .unopened, isAlerted: session.isAlerted, start: session.timer.openStart ?? 0,
             pausedStart: session.timer.pausedStart ?? LogTime(milliseconds: 0), session: session.id)
         var entry = Entry(agent: agent, start: session.timer.start)
         if session.timer.openStart != nil { entry.opening = timer }
-        guard waits else { return entry }
+        guard waits || session.timer.isOnHold else { return entry }
+        // The agent's return ends a hold also while nobody waits, but then no alert is due.
+        if !waits { timer.isAlerted = true }
         timer.start = session.timer.warnedAt ?? session.timer.start
         timer.timer =
             session.timer.isOnHold ? .onHold : session.timer.warnedAt == nil ? .absence : .warned
         entry.absence = timer
-        if session.timer.expired != nil {
+        if waits, session.timer.expired != nil {
             let kind = WaitingQueue.Kind(
                 excluded: [agent], pool: session.pool, needsPresentAgent: true,
                 terms: WaitingQueue.Terms(of: session))
