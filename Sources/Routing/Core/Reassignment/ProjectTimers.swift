@@ -51,12 +51,21 @@ struct ProjectTimers: Equatable, Sendable {
         var opening: Running?
         /// The start of the timers for a reply.
         var start: Int64
-        var late: Late?
     }
 
-    /// A session's place and kind in `late`. Few have one, so it is kept outside the entry.
-    private indirect enum Late: Equatable, Sendable {
-        case at(QueuePlace, WaitingQueue.Kind)
+    /// A session's place and kind in `late`. Few have one, and it would make entries slow to copy.
+    private struct Late: Equatable, Sendable {
+        var place: QueuePlace
+        var kind: WaitingQueue.Kind
+
+        init?(_ session: borrowing Session) {
+            guard session.timer.expired != nil, session.waitsForAgent, let agent = session.owner
+            else { return nil }
+            place = session.queuePlace
+            kind = WaitingQueue.Kind(
+                excluded: [agent], pool: session.pool, needsPresentAgent: true,
+                terms: WaitingQueue.Terms(of: session))
+        }
     }
 
     var clock = TimerClock()
@@ -64,6 +73,7 @@ struct ProjectTimers: Equatable, Sendable {
     var attendances: [AgentID: Attendance] = [:]
     /// The assigned sessions whose time is up, and which move as soon as a colleague is free.
     private(set) var late = WaitingQueue()
+    private var lateEntries: [SessionID: Late] = [:]
     private var entries = ShardedDictionary<SessionID, Entry>()
     /// No set is empty.
     private var running: [AgentID: OrderedSet<Running>] = [:]
@@ -92,23 +102,31 @@ struct ProjectTimers: Equatable, Sendable {
     /// Indexes a session that has changed. Returns the agents whose timers it had and has, if that
     /// may change their next steps.
     mutating func update(_ session: borrowing Session) -> (old: AgentID?, new: AgentID?) {
+        if session.timer.expired != nil || !lateEntries.isEmpty { updateLate(session) }
         let (old, new) = (entries[session.id], Self.entry(of: session))
         guard old != new else { return (nil, nil) }
         if let old {
             Self.forEachTimer(of: old) { running[old.agent]!.remove($0) }
             if running[old.agent]!.isEmpty { running[old.agent] = nil }
-            if case .at(let place, let kind)? = old.late { late.remove(place, kind) }
         }
         entries[session.id] = new
         if let new {
             Self.forEachTimer(of: new) { running[new.agent, default: OrderedSet()].insert($0) }
-            if case .at(let place, let kind)? = new.late { late.insert(place, kind) }
         }
-        return (old.flatMap(agentIfDue), new.flatMap(agentIfDue))
+        return (agentIfDue(old), agentIfDue(new))
+    }
+
+    private mutating func updateLate(_ session: borrowing Session) {
+        let (old, new) = (lateEntries[session.id], Late(session))
+        guard old != new else { return }
+        if let old { late.remove(old.place, old.kind) }
+        lateEntries[session.id] = new
+        if let new { late.insert(new.place, new.kind) }
     }
 
     /// Nil in the usual case of a present agent with no limit for replies, for whom nothing is due.
-    private func agentIfDue(_ entry: Entry) -> AgentID? {
+    @inline(__always) private func agentIfDue(_ entry: Entry?) -> AgentID? {
+        guard let entry else { return nil }
         let isPlain =
             entry.absence?.timer == .absence && !entry.hasFirstReply && !entry.hasOverdue
             && entry.opening == nil
@@ -117,14 +135,14 @@ struct ProjectTimers: Equatable, Sendable {
 
     /// Whether a session that is in `late` stays there, but now waits for other colleagues.
     func isRedirected(_ session: borrowing Session) -> Bool {
-        guard case .at(_, let old)? = entries[session.id]?.late,
-            case .at(_, let new)? = Self.entry(of: session)?.late
-        else { return false }
-        return old != new
+        guard let old = lateEntries[session.id], let new = Late(session) else { return false }
+        return old.kind != new.kind
     }
 
     /// Whether the index agrees with a session. For tests.
-    func isCurrent(for session: Session) -> Bool { entries[session.id] == Self.entry(of: session) }
+    func isCurrent(for session: Session) -> Bool {
+        entries[session.id] == Self.entry(of: session) && lateEntries[session.id] == Late(session)
+    }
 
     /// The step that is due first among an agent's sessions if nothing changes.
     func nextStep(of agent: AgentID, _ policy: TimerPolicy) -> Step? {
@@ -178,12 +196,7 @@ struct ProjectTimers: Equatable, Sendable {
         timer.timer =
             session.timer.isOnHold ? .onHold : session.timer.warnedAt == nil ? .absence : .warned
         entry.absence = timer
-        if waits, session.timer.expired != nil {
-            let kind = WaitingQueue.Kind(
-                excluded: [agent], pool: session.pool, needsPresentAgent: true,
-                terms: WaitingQueue.Terms(of: session))
-            entry.late = .at(session.queuePlace, kind)
-        } else if !session.timer.isOnHold, !session.timer.isOutOfMoves {
+        if session.timer.expired == nil, !session.timer.isOnHold, !session.timer.isOutOfMoves {
             (entry.hasFirstReply, entry.hasOverdue) = (session.awaitsFirstReply, session.isOverdue)
         }
         return entry

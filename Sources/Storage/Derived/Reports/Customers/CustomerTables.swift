@@ -253,9 +253,9 @@ extension CustomerRecord {
     }
 
     fileprivate func differsOnlyInActivity(from old: CustomerRecord) -> Bool {
-        (session, link, language, name, username, profile)
-            == (old.session, old.link, old.language, old.name, old.username, old.profile)
-            && (isReachable, isKnown, dedicatedAgent)
-                == (old.isReachable, old.isKnown, old.dedicatedAgent)
+        session == old.session && link == old.link && language == old.language && name == old.name
+            && username == old.username && profile == old.profile
+            && isReachable == old.isReachable && isKnown == old.isKnown
+            && dedicatedAgent == old.dedicatedAgent
     }
 }
