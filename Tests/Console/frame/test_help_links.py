@@ -121,11 +121,12 @@ def test_a_phone_has_the_link_in_chinese_and_the_service_worker_leaves_the_site_
 
 def test_the_search_finds_guides_and_routes(office):
     page = reader(office)
-    page.goto(f"{office.url}/assets/manual/")
     for words, address, heading in [
         ("snooze a session", "guides/agents.html", "Snooze a session"),
         ("phone-availability", "routes/sessions.html", "available on their phone"),
     ]:
+        # On a page that is opened at a heading, the theme closes the search after 125 ms.
+        page.goto(f"{office.url}/assets/manual/")
         page.get_by_role("textbox", name="Search").press_sequentially(words)
         page.locator(f".md-search-result__link[href*='{address}']", has_text=heading).first.click()
         expect(page.locator(":is(h2, h3):target")).to_contain_text(heading)
