@@ -4,12 +4,14 @@ import json
 import re
 import shutil
 import subprocess
+from importlib.metadata import PathDistribution
 from pathlib import Path
 
 import pytest
 import yaml
 from builds import ROOT
 from markdown_it import MarkdownIt
+from packaging.specifiers import SpecifierSet
 
 BLOCK = re.compile(r"</?(?:h[1-6]|[ou]l|li|pre|table|tr|t[dh]|blockquote|strong|em)\b")
 
@@ -75,3 +77,11 @@ def test_a_broken_link_fails_the_build_and_keeps_the_earlier_site(site, tmp_path
         check=False)
     assert (built.returncode, built.stdout) == (1, "") and "nowhere" in built.stderr
     assert (tmp_path / ".build/manual/version.txt").exists()
+
+
+def test_the_packages_that_build_it_accept_the_python_of_debian_12(site):
+    packages = ROOT.glob(".build/manual-build/venv/lib/*/site-packages/*.dist-info")
+    needs = {
+        each.name: PathDistribution(each).metadata.get("Requires-Python", "") for each in packages}
+    assert len(needs) > 10
+    assert not {name: need for name, need in needs.items() if "3.11.2" not in SpecifierSet(need)}
