@@ -15128,13 +15128,14 @@ components:
               reason: {type: string, description: 'Why the node is not ready, in English. The wording can change.'}
               fault:
                 type: string
-                enum: [disk, certificate, telegram]
+                enum: [disk, certificate, telegram, key]
                 description: |
                   Present if the node is not ready for one of these reasons:
 
                   - `disk`: Its disk completes no writes.
                   - `certificate`: Its certificate has expired.
                   - `telegram`: It cannot reach Telegram, although other nodes can.
+                  - `key`: It cannot decrypt the cluster's secrets, and another node has the key that it lacks.
               certificateExpiresAt: {$ref: '#/components/schemas/CertificateExpiry'}
               peer: {type: [string, 'null'], description: The address at which other nodes reach that node.}
               lag: {type: [integer, 'null'], description: The number of log entries by which the node trails the leader.}
@@ -15173,6 +15174,9 @@ components:
         newestAt:
           $ref: '#/components/schemas/Time'
           description: When the newest successful backup of a reachable member began. Absent if there is none.
+        offSiteStoppedAt:
+          $ref: '#/components/schemas/Time'
+          description: Since when no member copies backups off-site. Absent if one does, or none did in the last 14 days.
     Cluster:
       type: object
       required: [cluster, node, version, role, term, commit, applied, durable, last, base, digest, stateWritten,
@@ -15287,6 +15291,9 @@ components:
           description: >-
             The state of this node's log archive, if it has one. `gap` means a gap in the last hour, and `withheld` that
             no backup command runs because the cluster has never had a project.
+        restorableSince:
+          $ref: '#/components/schemas/Time'
+          description: The earliest time from which this node's log archive can restore any minute.
         queuedLogLines: {type: integer, description: The number of log lines that the node has not written yet.}
         backup: {$ref: '#/components/schemas/BackupHealth'}
 

@@ -16,6 +16,8 @@ package struct BackupHealth: Equatable, Sendable {
         /// A string, so that `roundhouse status` can read a later release's states.
         var state: String
         var newestAt: String?
+        /// Since when no node copies backups off-site, if one did before.
+        package var offSiteStoppedAt: String?
     }
 
     /// How long a backup and its command may take once they are due.
@@ -49,6 +51,14 @@ package struct BackupHealth: Equatable, Sendable {
 
     package var view: View {
         View(state: "\(state)", newestAt: newest.map { RFC3339.text(milliseconds: $0 &* 1000) })
+    }
+
+    /// The line of `roundhouse status` if no node knows of one that copies off-site.
+    package static func offSiteWarning(for views: [View]) -> String? {
+        let times = views.compactMap(\.offSiteStoppedAt)
+        guard times.count == views.count, let time = times.max() else { return nil }
+        return "no node has copied backups off-site since \(time); start the nodes that did, or "
+            + "search their logs for `command failed`"
     }
 
     /// The line of `roundhouse status` for the nodes' views of their cluster; nil if all is well.

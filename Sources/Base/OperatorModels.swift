@@ -119,6 +119,8 @@ package struct StatusView: Codable {
     package var backup: BackupHealth.View?
     /// This node's `ArchiveHealth`; nil unless it archives its log.
     package var archive: String?
+    /// The earliest time from which this node's archive can restore any minute.
+    package var restorableSince: String?
 
     package init(
         cluster: String, node: UInt64, version: String, role: String, leader: UInt64? = nil,

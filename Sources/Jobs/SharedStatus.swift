@@ -24,6 +24,8 @@ package enum NodeFault: UInt8 {
     case certificate = 2
     /// It cannot reach the Bot API, and a peer can.
     case telegram = 3
+    /// It cannot decrypt the cluster's secrets, and a peer has the key that it lacks.
+    case key = 4
 
     /// The body of `/readyz`. The console compares it.
     package var reason: String {
@@ -31,6 +33,7 @@ package enum NodeFault: UInt8 {
         case .disk: "disk writes do not complete"
         case .certificate: "certificate expired"
         case .telegram: "cannot reach Telegram"
+        case .key: "cannot decrypt the cluster's secrets"
         }
     }
 }
@@ -72,6 +75,10 @@ package struct SharedStatus {
     /// See `HealthWatch.certificateExpiry`.
     package var certificateExpiry: Int64?
     package var backup = BackupHealth(.unknown)
+    /// Whether this node's off-site copies are up to date.
+    package var copiesOffSite = false
+    /// See `OffSiteWatch.lastSeen`.
+    package var offSiteSeenAt: Int64 = 0
 
     /// Whether the node has no lasting trouble, so that a peer may leave its work to it.
     package var canTakeOver: Bool { fault == nil && !isDraining && room != .full }
@@ -111,6 +118,8 @@ extension SharedStatus {
         writer.u8(backup.state.rawValue)
         writer.bool(backup.newest != nil)
         if let newest = backup.newest { writer.zigzag(newest) }
+        writer.bool(copiesOffSite)
+        writer.zigzag(offSiteSeenAt)
         return writer.bytes
     }
 
@@ -145,6 +154,9 @@ extension SharedStatus {
             if !reader.isAtEnd {
                 let state = BackupHealth.State(rawValue: try reader.u8()) ?? .unknown
                 backup = BackupHealth(state, newest: try reader.bool() ? try reader.zigzag() : nil)
+            }
+            if !reader.isAtEnd {
+                (copiesOffSite, offSiteSeenAt) = (try reader.bool(), try reader.zigzag())
             }
         } catch {
             return nil

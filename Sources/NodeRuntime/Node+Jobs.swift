@@ -27,6 +27,7 @@ extension Node {
             ClockWatch(node: self),
             FirstAdministrator(node: self, pool: workers.passwords),
             clusterWatch,
+            offSite,
             AssignmentCounter(node: self),
             host.makeSender(to: HookDestination(node: self), of: self),
             host.makeSender(to: ProgramDestination(node: self, delegate: delegate), of: self),

@@ -43,6 +43,8 @@ extension Node {
                 ["members": .count(members.members.count)])
         }
         peers.follow(plan(for: members))
+        // A new voter with a fault must not count as ready until the next check.
+        if isListedAsVoter { after(.zero) { [unowned self] in health.judge() } }
     }
 
     /// Adds an applied change to the audit log. Every remaining voter proposes the line, so that it

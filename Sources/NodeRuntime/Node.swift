@@ -54,6 +54,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
     private(set) var repair: Repair!
     private(set) var disk: DiskWatch!
     private(set) lazy var health = HealthWatch(node: self)
+    private(set) lazy var offSite = OffSiteWatch(node: self)
     private(set) lazy var audiences = Audiences(node: self)
     private(set) lazy var translator = makeTranslator()
     private(set) lazy var backlog = BacklogWatch(node: self)

@@ -16,11 +16,19 @@ extension Program {
         let words = arguments.words
         switch (words.first, words.count) {
         case ("list", 1): return command.list(asJSON: arguments.flags.contains("json"))
-        case ("add", 3):
-            let node = try number(words[1])
-            let code = try command.run(.add(node: node, peer: words[2]))
-            guard code == 0, arguments.flags.contains("wait") else { return code }
-            return command.waitForVote(of: node, seconds: waitSeconds)
+        case ("add", 3...) where !words.count.isMultiple(of: 2):
+            let added = try stride(from: 1, to: words.count, by: 2).map {
+                (node: try number(words[$0]), peer: words[$0 + 1])
+            }
+            for (place, (node, peer)) in added.enumerated() {
+                var code = try command.run(.add(node: node, peer: peer))
+                // The membership changes one step at a time.
+                if code == 0, arguments.flags.contains("wait") || place < added.count - 1 {
+                    code = command.waitForVote(of: node, seconds: waitSeconds)
+                }
+                guard code == 0 else { return code }
+            }
+            return 0
         case ("update", 3):
             return try command.run(.update(node: try number(words[1]), peer: words[2]))
         case ("remove", 2): return try command.run(.remove(node: try number(words[1])))

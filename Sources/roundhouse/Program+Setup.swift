@@ -6,8 +6,12 @@ extension Program {
     static func initialize(_ arguments: Arguments) throws -> Int32 {
         let options = arguments.options
         let added = try options["add"].map(nodeID)
-        guard added == nil ? !arguments.words.isEmpty : arguments.words.count == 1 else {
-            throw arguments.misuse
+        let replaces = arguments.flags.contains("replace")
+        guard !arguments.words.isEmpty, added != nil || !replaces else { throw arguments.misuse }
+        guard options["off-site"] != "", added == nil || options["off-site"] == nil else {
+            throw Arguments.Problem(
+                description: "--off-site needs a URL and a new cluster; an added node gets the "
+                    + "off-site settings of the newest folder")
         }
         guard options["data-directory"] != "" else {
             throw Arguments.Problem(description: "--data-directory is empty")
@@ -24,9 +28,9 @@ extension Program {
             dataDirectory: options["data-directory"].map(SetupFiles.absolute),
             telegramAPI: telegramAPI)
         if let added {
-            try setup.add(node: added, host: hosts[0])
+            try setup.add(from: added, hosts: hosts, replaces: replaces)
         } else {
-            try setup.create(hosts: hosts)
+            try setup.create(hosts: hosts, offSite: options["off-site"])
         }
         return 0
     }

@@ -20,7 +20,6 @@ from install_page import (
     route_a_customer,
     wait_for_the_customer,
 )
-from manual_pages import DOCS, code_blocks
 
 pytestmark = pytest.mark.timeout(900)
 NODES = [f"roundhouse@node{number}" for number in (1, 2, 3)]
@@ -119,20 +118,16 @@ def check_reload_and_crash(system):
 def test_the_off_site_copy_runs_in_the_units_sandbox(system):
     """The repository is a local directory, because the system has no network."""
     shutil.copy(in_dist("*.deb"), system.home)
-    create, settings, fetch = (
-        re.sub(r"rest:\S+", "/var/backups/roundhouse/remote-$1", block.text)
-        for block in code_blocks(DOCS / "operating/backup-and-recovery.md")
-        if "offsite" in block.text)
-    for command in (f"{INSTALL} restic", STEPS[0], create):
-        system.run(command)
-    path = system.root / "etc/roundhouse/node1/node.json"
-    path.write_text(json.dumps(json.loads(path.read_text()) | json.loads(settings)))
+    script = "sudo -u roundhouse roundhouse-offsite --settings /etc/roundhouse/node1/offsite.env"
+    system.run(f"{INSTALL} restic")
+    system.run(STEPS[0].replace(" init ", " init --off-site /var/backups/roundhouse/remote "))
+    system.run(f"{script} init")
     route_a_customer(system.run, system.telegram, STEPS[1:])
     wait_until("the copy is made", seconds=90, every=1, condition=lambda: (
         "backup command complete" in system.run(f"sudo journalctl -u {NODES[0]}")))
     wait_until("the archive is copied", seconds=90, every=1, condition=(
-        system.root / "var/lib/roundhouse/restic/archive.pruned").exists)
-    system.run(fetch)
+        system.root / "var/lib/roundhouse/node1/off-site-archive.pruned").exists)
+    system.run(f"{script} fetch /var/lib/roundhouse/fetched")
     files = system.run("sudo find /var/lib/roundhouse/fetched -type f").split()
     file = next(name for name in files if name.endswith(".db"))
     assert "matches" in system.run(f"sudo -u roundhouse roundhouse backup verify {file} {CONFIG}")

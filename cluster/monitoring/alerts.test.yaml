@@ -884,6 +884,30 @@ tests:
         eval_time: 3h
         exp_samples: []
 
+  - name: RoundhouseOffSiteStopped fires
+    interval: 1m
+    input_series:
+      - series: roundhouse_off_site_stopped{instance="n1"}
+        values: 0x4 stale
+      - series: roundhouse_off_site_stopped{instance="n2"}
+        values: 0x4 1x30
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="RoundhouseOffSiteStopped", alertstate="firing"})
+        eval_time: 17m
+        exp_samples: [{value: 1}]
+
+  - name: RoundhouseOffSiteStopped does not fire
+    interval: 1m
+    input_series:
+      - series: roundhouse_off_site_stopped{instance="n1"}
+        values: 0x30 1x5 0x30
+      - series: roundhouse_off_site_stopped{instance="n2"}
+        values: 1x66
+    promql_expr_test:
+      - expr: max_over_time(ALERTS{alertname="RoundhouseOffSiteStopped", alertstate="firing"}[1d])
+        eval_time: 66m
+        exp_samples: []
+
   - name: RoundhouseBackupsStopped fires
     interval: 1m
     input_series:

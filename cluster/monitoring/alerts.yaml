@@ -398,3 +398,12 @@ groups:
         annotations:
           summary: The cluster had scheduled backups, but no running node has them.
           runbook_url: docs/operating/runbook.md#roundhousebackupsstopped
+
+      - alert: RoundhouseOffSiteStopped
+        # A node that is cut off from the one that copies must not raise it.
+        expr: min by (cluster) (roundhouse_off_site_stopped) == 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: No node copies backups off-site any more.
+          runbook_url: docs/operating/runbook.md#roundhouseoffsitestopped

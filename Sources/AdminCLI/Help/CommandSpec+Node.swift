@@ -67,7 +67,9 @@ extension CommandSpec {
                 directory, Option("--cluster NAME", "The cluster's name"),
                 Option("--data-directory DIR", "Where the nodes keep their data"),
                 Option("--telegram-api URL", "The URL of a self-hosted Bot API server"),
-                Option("--add ID", "Write only the folder of a node that joins the cluster"),
+                Option("--off-site URL", "Copy backups to the restic repositories at this URL"),
+                Option("--add ID", "Write only the folders of nodes that join, from this ID on"),
+                Option("--replace", "With --add: the new nodes replace all others, for a restore"),
             ], example: "init node1.example.com node2.example.com node3.example.com"),
         .init(
             "serve", "Run a node",
@@ -134,6 +136,8 @@ extension CommandSpec {
                 Option("--accept-gaps", "Restore although the archive has gaps"),
                 Option("--undo-erasures", "Do not repeat the erasures after that time"),
                 Option("--undo-unsubscribes", "Do not repeat the unsubscribes after that time"),
+                Option(
+                    "--undo-revocations", "Give back the access that was revoked after that time"),
             ], example: "restore backup.db --config node.json --force-new-cluster"),
         .init(
             "recover", "Make a stopped node the only member after quorum is lost for good",
@@ -150,6 +154,7 @@ extension CommandSpec {
             "members list", "Show the members", [json], example: "members list --config node.json"),
         .init(
             "members add ID ADDRESS", "Add a node with this ID and peer address",
+            details: "Repeat ID and ADDRESS to add several nodes in turn.",
             [Option("--wait", "Wait up to ten minutes for the node to become a voter")],
             example: "members add 4 node4.example.com:7081 --wait --config node.json"),
         .init(

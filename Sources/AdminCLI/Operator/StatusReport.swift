@@ -39,8 +39,14 @@ public enum StatusReport {
         } else {
             printTable(rows, views)
             // Not below the table, where scripts expect nothing from a cluster without a fault.
-            if let warning = BackupHealth.warning(for: views.compactMap { $0?.backup }) {
+            let backups = views.compactMap { $0?.backup }
+            for case let warning? in [
+                BackupHealth.warning(for: backups), BackupHealth.offSiteWarning(for: backups),
+            ] {
                 Terminal.complain("warning: \(warning)")
+            }
+            if let since = views.compactMap({ $0?.restorableSince }).min() {
+                Terminal.complain("note: the log archive can restore any minute since \(since)")
             }
             for case let view? in views {
                 if let warning = view.archive.flatMap(ArchiveHealth.init(rawValue:))?.warning {

@@ -1,3 +1,5 @@
+import Foundation
+
 /// The `backup` section of a node's configuration: scheduled backups.
 public struct BackupSettings: Sendable {
     /// Where the backups are written.
@@ -20,11 +22,13 @@ public struct BackupSettings: Sendable {
     public var archiveCommand: [String]?
     /// How long that command may run.
     public var archiveCommandTimeoutSeconds = 600
+    /// The settings of `roundhouse-offsite`, which then provides both commands; nil: none.
+    public var offSiteFile: String?
     var maxAge: Int?
 
     /// Reads the section; nil if backups are not scheduled.
     static func read(
-        _ top: inout SettingsReader, _ absolute: (String) -> String
+        _ top: inout SettingsReader, dataDirectory: String, _ absolute: (String) -> String
     ) throws(ConfigurationError) -> BackupSettings? {
         guard var section = try top.object("backup") else { return nil }
         let directory = try section.text("directory")
@@ -39,7 +43,12 @@ public struct BackupSettings: Sendable {
         let archiveCommand = try Self.command(
             try section.exactTexts("archiveCommand"), "archiveCommand", section, absolute)
         let archiveTimeout = try section.number("archiveCommandTimeoutSeconds", in: 1...86_400)
+        let offSiteFile = try section.text("offSiteFile").map(absolute)
         try section.finish()
+        if offSiteFile != nil, archive != true || command != nil || archiveCommand != nil {
+            throw section.problem(
+                "offSiteFile", "needs archive to be true, and replaces command and archiveCommand")
+        }
         if archiveCommand != nil, archive == nil {
             throw section.missing("archive", advice: "archiveCommand runs only if it is true")
         }
@@ -59,12 +68,26 @@ public struct BackupSettings: Sendable {
         settings.archiveCommand = archiveCommand
         settings.archiveCommandTimeoutSeconds =
             archiveTimeout ?? settings.archiveCommandTimeoutSeconds
+        if let offSiteFile {
+            let copy = [offSiteProgram, "--settings", offSiteFile, "copy"]
+            settings.offSiteFile = offSiteFile
+            settings.command = copy + ["base", settings.directory, dataDirectory]
+            settings.archiveCommand = copy + ["archive", "{directory}", dataDirectory]
+        }
         guard settings.archiveMaxAgeMinutes >= 2 * settings.intervalMinutes else {
             throw section.problem(
                 "archiveMaxAgeMinutes",
                 "must be at least twice intervalMinutes, or segments expire too early")
         }
         return settings
+    }
+
+    /// The script that is installed beside this program, or else the one in `PATH`.
+    private static var offSiteProgram: String {
+        let name = "roundhouse-offsite"
+        let own = URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath()
+        let beside = own.deletingLastPathComponent().appendingPathComponent(name).path
+        return access(beside, X_OK) == 0 ? beside : name
     }
 
     /// Checks a command, and makes the path of its program absolute.

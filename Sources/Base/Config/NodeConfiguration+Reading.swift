@@ -116,7 +116,7 @@ extension NodeConfiguration {
                 login: Text(login), passwordFile: try section.text("passwordFile").map(absolute))
             try section.finish()
         }
-        backup = try BackupSettings.read(&top, absolute)
+        backup = try BackupSettings.read(&top, dataDirectory: dataDirectory, absolute)
         if var section = try top.object("limits") {
             limits = try NodeLimits(&section)
             try section.finish()

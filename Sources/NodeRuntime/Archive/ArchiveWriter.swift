@@ -2,6 +2,7 @@ import Base
 import Foundation
 import Raft
 import Replica
+import Routing
 import Storage
 
 /// Writes, checks and expires one node's segments. Not for the loop's thread.
@@ -25,6 +26,8 @@ struct ArchiveWriter: Sendable {
     private(set) var position: LogIndex?
     /// Whether the segments fail to lead from the newest backup to `position`.
     private(set) var needsBase = false
+    /// The time of the oldest backup from which they lead to `position`.
+    private(set) var restorableSince: LogTime?
     /// One outage counts once, however many entries and segments it loses.
     private(set) var gaps = 0
     /// How many segments this process has written.
@@ -127,12 +130,18 @@ struct ArchiveWriter: Sendable {
         if let missing { noteGap("\(missing) is missing") }
         guard let position else { return }
         guard let base = newestBase(at: now) else { return needsBase = true }
-        var reached = base.mark.index
-        for segment in known.sorted(by: { $0.first < $1.first })
-        where segment.lineage == lineage && segment.first <= reached.next {
-            reached = max(reached, segment.last)
+        var start = position
+        for segment in known.sorted(by: { $0.last > $1.last })
+        where segment.lineage == lineage && segment.last >= start {
+            start = min(start, LogIndex(segment.first.rawValue - 1))
         }
-        let isBroken = reached < position || base.mark.index < oldestUsable
+        start = max(start, oldestUsable)
+        let isBroken = base.mark.index < start
+        // An unreadable backup is no base.
+        let bases = backups.times(through: now).reversed().lazy.compactMap { [backups] time in
+            try? BaseBackup(path: backups.file(at: time))
+        }
+        restorableSince = bases.first { $0.lineage == lineage && $0.mark.index >= start }?.time
         if isBroken, !needsBase, missing == nil {
             noteGap("a segment after \(base.path) is missing or damaged")
         }

@@ -20,6 +20,7 @@ final class LogArchive {
     private struct Report: Sendable {
         var position: LogIndex?
         var needsBase = false
+        var restorableSince: LogTime?
         var gaps = 0
         var written = 0
         var failure: String?
@@ -109,6 +110,12 @@ final class LogArchive {
         if report.failure != nil || hasCopyFailed || lag > Self.maxLagSeconds { return .behind }
         return lastGap.map { uptime < $0 + Self.gapNotice } == true ? .gap : .current
     }
+
+    /// Whether `backup.archiveCommand` is set and does not keep up.
+    var lacksCopy: Bool { command != nil && (health == .behind || health == .withheld) }
+
+    /// The time of the oldest backup from which the segments continue without a gap.
+    var restorableSince: LogTime? { report.needsBase ? nil : report.restorableSince }
 
     /// The last entry that compaction may delete; nil if it need not wait.
     var cutLimit: LogIndex? {
@@ -234,8 +241,9 @@ final class LogArchive {
             failure = "\(error)"
         }
         return Report(
-            position: writer.position, needsBase: writer.needsBase, gaps: writer.gaps,
-            written: writer.written, failure: failure)
+            position: writer.position, needsBase: writer.needsBase,
+            restorableSince: writer.restorableSince, gaps: writer.gaps, written: writer.written,
+            failure: failure)
     }
 
     /// Runs the command if there is anything new. After a failure, it runs in the next interval.

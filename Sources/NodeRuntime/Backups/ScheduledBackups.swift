@@ -81,6 +81,9 @@ final class ScheduledBackups {
             hasFailed: failures > 0, now: WallClock.now() / 1000)
     }
 
+    /// Whether the commands have copied a recent backup, and keep up with the archive.
+    var copiesOffSite: Bool { command != nil && health.state == .recent && !archive.lacksCopy }
+
     /// The lines for `/metrics`.
     func write(to out: inout MetricsWriter) {
         out.gauge(

@@ -54,7 +54,9 @@ final class ClusterWatch: Job {
     var backup: BackupHealth.View? {
         guard !node.isRehearsal else { return nil }
         let members = node.members.map { status(of: $0)?.backup ?? BackupHealth(.unknown) }
-        return BackupHealth(members: members).view
+        var view = BackupHealth(members: members).view
+        view.offSiteStoppedAt = node.offSite.stoppedAt.map { LogTime(telegram: $0).text }
+        return view
     }
 
     var ownStatus: SharedStatus {
@@ -67,6 +69,8 @@ final class ClusterWatch: Job {
         status.keys = ([node.secrets.active] + node.secrets.listed).map(\.fingerprint)
         status.isDraining = node.isDraining
         status.backup = node.host.backups?.health ?? BackupHealth(.unscheduled)
+        status.copiesOffSite = node.host.backups?.copiesOffSite == true
+        status.offSiteSeenAt = node.offSite.lastSeen
         node.bots.describe(in: &status)
         return status
     }

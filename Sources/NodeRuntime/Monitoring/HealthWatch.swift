@@ -74,7 +74,8 @@ final class HealthWatch: Job, @unchecked Sendable {  // other threads only carry
         if fault == .disk { judge() }
     }
 
-    private func judge() {
+    /// Looks for a fault now.
+    func judge() {
         let voters = node.replica.status.configuration.voters
         let peers = voters.compactMap { id in node.sharedStatus(of: id).map { (id, $0) } }
         let hung = peers.count { $1.fault == .disk }
@@ -91,12 +92,24 @@ final class HealthWatch: Job, @unchecked Sendable {  // other threads only carry
 
     private func findFault(beside peers: [SharedStatus]) -> NodeFault? {
         if progress.isStuck { return .disk }
+        if peers.contains(where: hasMissingKey),
+            SealedSecret.all(in: node.state).contains(where: { !$0.opens(with: node.secrets) })
+        {
+            return .key
+        }
         if let expiry = certificateExpiry, expiry <= seconds,
             peers.contains(where: doesBetterThanExpired)
         {
             return .certificate
         }
         return node.bots.reach.isCutOff ? .telegram : nil
+    }
+
+    /// Whether a peer uses a key that this node lacks, and has this node's too. That happens if a
+    /// restore goes back to before a key rotation.
+    private func hasMissingKey(_ peer: SharedStatus) -> Bool {
+        guard let active = peer.keys.first, !node.secrets.lists(active) else { return false }
+        return peer.keys.contains(node.secrets.active.fingerprint)
     }
 
     /// Whether a peer has valid certificates, and reaches the Bot API no worse than this node.
@@ -121,6 +134,7 @@ final class HealthWatch: Job, @unchecked Sendable {  // other threads only carry
         let stays = peer.room <= rooms.reduce(node.disk.room, min)
         return switch fault {
         case .disk: true
+        case .key: stays && hasMissingKey(peer)
         case .certificate: stays && doesBetterThanExpired(peer)
         case .telegram: stays && peer.botReach == .reachable
         }

@@ -24,6 +24,9 @@ extension Node {
         metrics.write(to: &out)
         host.stalls.write(to: &out)
         host.backups?.write(to: &out)
+        out.gauge(
+            "roundhouse_off_site_stopped", offSite.stoppedAt == nil ? 0 : 1,
+            help: "1 if a node has copied backups off-site in the last 14 days, and none does now.")
         processMetrics.write(to: &out)
         writeReplication(status, to: &out)
         writePeers(status, to: &out)

@@ -88,6 +88,7 @@ extension Node {
         view.queuedLogLines = log.queuedLines
         view.backup = clusterWatch.backup
         view.archive = host.backups?.archive.health?.rawValue
+        view.restorableSince = host.backups?.archive.restorableSince?.text
         if !view.membership.isEmpty {
             view.nextNode = status.configuration.highestUsed.rawValue + 1
         }

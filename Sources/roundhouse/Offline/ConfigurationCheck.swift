@@ -44,9 +44,16 @@ public enum ConfigurationCheck {
                 ("archiveCommand", configuration.backup.flatMap { BackupCommand(forArchive: $0) }),
             ]
             for case (let key, let command?) in commands where !command.isExecutable {
+                guard configuration.backup?.offSiteFile == nil else {
+                    notes.append("off-site copies will fail: \(command.program) is not installed")
+                    break
+                }
                 notes.append(
                     "backup.\(key) will fail: \(command.program) is not an executable program; "
                         + "list the program and each argument separately")
+            }
+            if let file = configuration.backup?.offSiteFile, access(file, R_OK) != 0 {
+                notes.append("off-site copies will fail: \(file) cannot be read")
             }
             guard preflight.createsKey else { return notes }
             return notes + [

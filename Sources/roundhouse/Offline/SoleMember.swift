@@ -1,4 +1,5 @@
 import Base
+import Crypto
 import NodeRuntime
 import Raft
 import Transport
@@ -18,6 +19,12 @@ struct SoleMember {
         }
         let listed = settings.members[id]
         var known = members.hasUpdatedAddress(id) ? [stored, listed] : [listed, stored]
+        // A node with a new ID has no known address, but its certificate names its host.
+        if let listen = settings.peerListen, listen.isWildcard, let tls = settings.peerTLS,
+            let host = (try? Certificate.read(tls.certificate))?.first?.hosts.first
+        {
+            known.append(HostPort("\(host.contains(":") ? "[\(host)]" : host):\(listen.port)"))
+        }
         // The nodes that join a rehearsal must not dial the production node that it copies.
         if RehearsalMark.exists(in: settings.dataDirectory) { known = [] }
         let address = Self.choose(among: known.compactMap(\.self), listen: settings.peerListen)

@@ -9,7 +9,7 @@ import pytest
 from accessibility import check_both_themes
 from company_sign_in import SETTINGS, Browser, set_up
 from driver.seeding import SECRET
-from driver.waiting import free_ports
+from driver.waiting import free_ports, wait_until
 from openid_provider import Provider
 from playwright.sync_api import expect
 from steps import hold, open_session
@@ -205,7 +205,8 @@ def test_the_cluster_page_warns_until_a_node_has_a_backup(office, tmp_path):
     check(phone, "backup-warning-phone")
 
     def restart(command):
-        node, backup = office.cluster[1], {"directory": str(tmp_path), "command": [command]}
+        node = office.cluster[1]
+        backup = {"directory": str(tmp_path), "command": command and [command]}
         node.stop()
         node.path.write_text(json.dumps({**node.configuration, "backup": backup}))
         office.cluster.start()
@@ -215,3 +216,9 @@ def test_the_cluster_page_warns_until_a_node_has_a_backup(office, tmp_path):
     restart("true")
     expect(warning).to_be_hidden(timeout=30_000)
     expect(page.locator(".clusterhealth")).to_be_visible()
+
+    wait_until("the copy is noted", (office.cluster[1].data / "off-site").exists)
+    restart(None)
+    expect(warning).to_contain_text("No node has copied backups off-site since", timeout=30_000)
+    expect(phone.locator(".clusterbackups")).to_contain_text("没有节点将备份复制到异地", timeout=30_000)
+    check(phone, "off-site-warning-phone")

@@ -228,10 +228,12 @@ class Machines:
     for the steps that copy files to a machine."""
 
     SETUP = ("operating/deployment.md", "Set up three nodes")
+    PATH = f"{ROOT}/cluster/package:{os.environ['PATH']}"
 
     def __init__(self, directory):
         self.directory = directory
         self.addresses, self.nodes = {}, {}
+        self.numbers, self.commands = [1, 2, 3], 0
 
     def localize(self, text, number):
         def address(match):
@@ -259,6 +261,7 @@ class Machines:
         self.home(number).mkdir(parents=True)
         (etc / "node.json").write_text(json.dumps(configuration))
         self.nodes[number] = Node(etc / "node.json", bound=True)
+        self.nodes[number].environment["PATH"] = self.PATH
 
     def home(self, number):
         return self.directory / f"{number}/var/lib"
@@ -266,21 +269,25 @@ class Machines:
     def run(self, block):
         """Runs a block on the machines that it names; returns the last command's output."""
         header = re.match(r"# (workstation|every node|node (\d))(?:; exits with (\d+))?\n", block)
-        numbers = [1, 2, 3] if header[1] == "every node" else [int(header[2] or 0)]
+        numbers = self.numbers if header[1] == "every node" else [int(header[2] or 0)]
         for number in numbers:
             for line in block[header.end():].replace("\\\n", " ").splitlines():
                 output = self.run_line(line, number, int(header[3] or 0))
         return output
 
     def run_line(self, line, number, code):
+        self.commands += 1
         if re.fullmatch(r"sudo install -g roundhouse -m 640 -t /etc/roundhouse node./\*", line):
             return self.install(number)
         if service := re.fullmatch(r"sudo systemctl (enable --now|start|stop) roundhouse", line):
             node = self.nodes[number]
             return node.stop() if service[1] == "stop" else node.start()
-        command = self.localize(line.removeprefix("sudo -u roundhouse "), number)
-        assert command.startswith("roundhouse "), command
-        path = f"{os.path.dirname(binary('roundhouse'))}:{os.environ['PATH']}"
+        line = line.replace("-offsite ", "-offsite --settings /etc/roundhouse/offsite.env ")
+        command = self.localize(re.sub("^sudo (-u roundhouse )?", "", line), number)
+        assert command.startswith(("roundhouse", f"rm -r {self.directory}")), command
+        if "--until" in command and "--force" not in command:
+            code = os.EX_TEMPFAIL
+        path = f"{os.path.dirname(binary('roundhouse'))}:{self.PATH}"
 
         def attempt():
             done = subprocess.run(
@@ -296,10 +303,10 @@ class Machines:
         assert done.returncode == code, (line, done.stdout, done.stderr)
         return done.stdout
 
-    def set_up(self):
+    def set_up(self, off_site=None):
         # The later steps need a public name.
         init, start, listing = blocks(*self.SETUP, "sh")[:3]
-        self.run(init)
+        self.run(init.replace(" init ", f" init --off-site {off_site} ") if off_site else init)
         self.run(start)
         for node in self.nodes.values():
             node.wait_ready()
@@ -366,6 +373,47 @@ def test_backing_up_and_restoring(machines):
     # An empty cluster would have created the same administrator, so check the origin of the data.
     assert int(machines.nodes[1].status()["base"]) >= applied
     machines.sign_in(4)
+
+
+def test_restoring_after_losing_every_machine(tmp_path):
+    page, machines = "operating/backup-and-recovery.md", Machines(tmp_path)
+
+    def admin(number):
+        folder = next((tmp_path / "support").glob("node1*"))
+        tls = ssl.create_default_context(cafile=folder / "ca.pem")
+        password = (folder / "admin.password").read_text().strip()
+        return administrator(machines.nodes[number].url, password, tls)
+
+    def wait_copied():
+        for node in machines.nodes.values():
+            wait_until("its copies", lambda node=node: len(
+                list(node.data.glob("off-site-*.pruned"))) == 2, 120)
+
+    try:
+        machines.set_up(off_site=tmp_path / "remote")
+        machines.run(blocks(page, "Copy backups off-site", "sh")[1])
+        admin(1).post("/api/v1/projects", {"name": "Support", "botUsername": "acme_support_bot"})
+        # A restart archives the log at once.
+        for node in machines.nodes.values():
+            node.stop()
+        for node in machines.nodes.values():
+            node.start()
+        wait_copied()
+        for number in machines.numbers:
+            machines.nodes.pop(number).kill()
+            shutil.rmtree(tmp_path / str(number))
+
+        machines.numbers, machines.commands = [4, 5, 6], 0
+        for block in blocks(page, "Restore after losing every machine", "sh"):
+            machines.run(block)
+        copies_of_folders = len(machines.numbers)
+        assert machines.commands + copies_of_folders <= 15
+        machines.nodes[6].wait_ready()
+        assert [each["name"] for each in admin(6).get("/api/v1/projects")["items"]] == ["Support"]
+        wait_copied()
+    finally:
+        for node in machines.nodes.values():
+            node.kill()
 
 
 def test_recovering_from_a_lost_quorum_and_resetting_a_password(machines):

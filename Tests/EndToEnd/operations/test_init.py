@@ -101,7 +101,8 @@ def test_an_added_node_keeps_backups_beside_its_data_unless_the_operator_chose(t
     (["0.0.0.0"], "cannot connect"), (["::"], "cannot connect"), (["fe80::1"], "cannot connect"),
     (["224.0.0.1"], "cannot connect"), (["localhost", "a", "b"], "loopback"),
     (list("abcdefghij"), "at most 9"), (["--cluster", "a b", "a"], "--cluster"),
-    (["--telegram-api", "a", "a"], "--telegram-api"), (["--add", "0", "a"], "node ID")])
+    (["--telegram-api", "a", "a"], "--telegram-api"), (["--add", "0", "a"], "node ID"),
+    (["--replace", "a"], "usage"), (["--off-site", "", "a"], "--off-site")])
 def test_bad_input_writes_nothing(tmp_path, words, reason):
     assert reason in roundhouse("init", *words, code=os.EX_USAGE, cwd=tmp_path).stderr
     assert not list(tmp_path.iterdir())
@@ -130,6 +131,24 @@ def test_a_replacement_takes_the_ports_but_not_the_id_of_a_removed_node(tmp_path
     added = settings(tmp_path, 4)
     assert added["join"] == ["a:7081", "b:7081"] and "members" not in added
     assert added["dataDirectory"] == "/var/lib/roundhouse/node4"
+
+
+def test_replacements_keep_the_off_site_settings_and_a_shared_url(tmp_path):
+    init, url = ("init", "--directory", tmp_path), "rest:https://u:it's $HOME@b/support"
+    assert "roundhouse-offsite --settings" in roundhouse(*init, "--off-site", url, *"abc").stdout
+    for number in (1, 2, 3):
+        changed = settings(tmp_path, number)
+        changed["public"]["url"] = "https://support.example.com"
+        (tmp_path / f"node{number}/node.json").write_text(json.dumps(changed))
+    assert "members add 5 b:7081 6 d:7081" in roundhouse(
+        *init, "--add", 4, "--replace", *"abd").stdout
+    added, file = settings(tmp_path, 4), tmp_path / "node4/offsite.env"
+    assert (added["join"], added["public"]["url"], added["backup"]["offSiteFile"]) == (
+        ["b:7081", "d:7081"], "https://support.example.com", file.name)
+    assert file.read_text() == (tmp_path / "node1.replaced/offsite.env").read_text()
+    assert stat.S_IMODE(file.stat().st_mode) == 0o600
+    assert subprocess.check_output(
+        ["sh", "-c", '. "$0" && printf %s "$RESTIC_REPOSITORY"', file], text=True) == url
 
 
 def test_under_etc_the_service_can_read_everything_but_the_ca_key(tmp_path):
@@ -186,7 +205,7 @@ def test_every_node_makes_a_private_backup_at_once(site):
         file = min((node.path.parent / "backups").glob("*.db"))
         assert stat.S_IMODE(file.stat().st_mode) == 0o600
         roundhouse("backup", "verify", file, "--config", node.path)
-        assert roundhouse("status", "--config", node.path).stderr == ""
+        assert "warning" not in roundhouse("status", "--config", node.path).stderr
 
 
 def test_one_command_creates_a_project_that_routes_to_the_administrator(site, tmp_path):

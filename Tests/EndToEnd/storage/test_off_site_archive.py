@@ -1,4 +1,4 @@
-"""The manual's restic recipe survives the loss of every node."""
+"""`roundhouse-offsite` survives the loss of every node, and stopped copies are noticed."""
 
 import concurrent.futures
 import contextlib
@@ -7,10 +7,11 @@ import os
 import pathlib
 import re
 import shutil
+import signal
 import subprocess
-import sys
 import time
 
+import pytest
 from archives import Archive, configure, metric
 from desk import Desk, new_user
 from driver.processes import ROOT
@@ -18,28 +19,32 @@ from driver.waiting import pause, wait_until
 from node_control import start_nodes
 from setup_folders import contents, roundhouse
 
-sys.path.insert(0, str(ROOT / "Tests" / "EndToEnd" / "manual"))
-from manual_pages import DOCS, code_blocks
+SCRIPT = ROOT / "cluster/package/roundhouse-offsite"
 
 
-def test_at_most_two_minutes_are_lost_with_all_three_nodes(new_cluster, tmp_path):
+@pytest.fixture
+def offsite(tmp_path, monkeypatch):
+    """Creates the repositories, and returns a function that runs the script."""
+    monkeypatch.setenv("PATH", f"{SCRIPT.parent}:{os.environ['PATH']}")
+    settings = tmp_path / "offsite.env"
+    settings.write_text(f"RESTIC_REPOSITORY='{tmp_path}/remote/support'\nRESTIC_PASSWORD=secret\n")
+
+    def run(*words, code=0):
+        done = subprocess.run(
+            [SCRIPT, "--settings", settings, *words], capture_output=True, text=True, check=False,
+            env=os.environ | {"RESTIC_CACHE_DIR": str(tmp_path / "cache")})
+        assert done.returncode == code, done
+        return done.stdout + done.stderr
+
+    run("init")
+    return run
+
+
+def test_at_most_two_minutes_are_lost_with_all_three_nodes(new_cluster, offsite, tmp_path):
     cluster = new_cluster(nodes=3, start=False)
     node = cluster[1]
-
-    def localize(text):
-        for shown, local in [
-                ("rest:https://USER:PASSWORD@backup.example.com", f"{tmp_path}/remote"),
-                ("sudo -u roundhouse ", ""), ("sudo install -g roundhouse", "install"),
-                ("/var/lib/roundhouse/node1", str(node.data)),
-                ("/etc/roundhouse", str(tmp_path)), ("/var/lib/roundhouse", f"{tmp_path}/disk")]:
-            text = text.replace(shown, local)
-        return text
-
-    create, settings, fetch = (
-        localize(block.text) for block in code_blocks(DOCS / "operating/backup-and-recovery.md")
-        if "offsite" in block.text)
-    subprocess.run(["bash", "-ec", create], check=True)
-    configure(node, **json.loads(settings)["backup"])
+    configure(node, directory=str(tmp_path / "disk/backups"), archive=True,
+              offSiteFile=str(tmp_path / "offsite.env"))
     cluster.start()
     desk, users, record = Desk(cluster, None, ["Ana"]), [new_user() for _ in range(200)], {}
     wait_until("the backup is copied",
@@ -89,24 +94,28 @@ def test_at_most_two_minutes_are_lost_with_all_three_nodes(new_cluster, tmp_path
     assert node.status()["archive"] == "withheld"
     cluster.stop()
     assert contents(tmp_path / "remote") == remote
-    subprocess.run(["bash", "-ec", fetch], check=True)
+    offsite("fetch", tmp_path / "disk/fetched")
+    assert "is not empty" in offsite("fetch", tmp_path / "disk/fetched", code=os.EX_CANTCREAT)
 
     # Even if that cluster made copies, it would prune none of the real ones.
-    script = [tmp_path / "offsite", "base"]
-    real = json.loads(subprocess.check_output([*script, "snapshots", "--json"]))[0]["hostname"]
+    real = json.loads(offsite("restic", "base", "snapshots", "--json"))[0]["hostname"]
     for hour in (10, 11):
-        subprocess.run([*script, "-q", "backup", node.path, "--host", real,
-                        "--time", f"2020-01-01 {hour}:00:00"], check=True)
-    subprocess.run([*script, "backup", node.path], check=True)
-    assert subprocess.check_output([*script, "snapshots"]).count(b"2020-01-01") == 2
-    # A series that has lasted for 30 days replaces them.
+        offsite("restic", "base", "backup", node.path, "--host", real,
+                "--time", f"2020-01-01 {hour}:00:00")
+    offsite("copy", "base", node.path, node.data)
+    assert offsite("restic", "base", "snapshots").count("2020-01-01") == 2
+    # A series that has lasted for 30 days replaces them, and keeps other nodes' recent ones.
     os.utime(node.data / "archive-source", (0, time.time() - 30 * 86_400 - 60))
-    (tmp_path / "disk/restic/base.pruned").unlink()
-    subprocess.run([*script, "backup", node.path], check=True)
-    assert b"2020-01-01" not in subprocess.check_output([*script, "snapshots"])
+    (node.data / "off-site-base.pruned").unlink()
+    offsite("copy", "base", node.path, node.data)
+    left = offsite("restic", "base", "snapshots")
+    assert "2020-01-01" not in left and real in left
+    offsite("forget", real)
+    assert real not in offsite("restic", "base", "snapshots") + offsite(
+        "restic", "archive", "snapshots")
     shutil.rmtree(node.data)
 
-    configure(node, command=None, archiveCommand=None)
+    configure(node, offSiteFile=None)
     roundhouse("restore", tmp_path / "disk/fetched", "--until", "latest", "--config", node.path,
                "--force-new-cluster")
     start_nodes(cluster, node)
@@ -131,3 +140,62 @@ def test_the_first_copy_waits_until_a_new_archive_has_its_series(new_cluster, tm
     archive.until("the command has run", lambda: re.search(
         "backup command (complete|failed)", node.log.read_text()))
     assert metric(node, "backup_failures_total") == 0
+
+
+def test_a_lock_delays_another_nodes_copy_and_never_a_fetch(offsite, tmp_path):
+    data = tmp_path / "node"
+    data.mkdir()
+    (data / "archive-source").write_text("7")
+    assert "no such backup" in offsite("fetch", tmp_path / "none", code=os.EX_NOINPUT)
+    offsite("copy", "base", data, data)
+    locks = tmp_path / "remote/support-base/locks"
+    command = [SCRIPT, "--settings", tmp_path / "offsite.env"]
+    # `check` takes the same exclusive lock as pruning.
+    with subprocess.Popen([*command, "restic", "base", "check", "--no-cache"],
+                          start_new_session=True, stdout=subprocess.DEVNULL) as pruning:
+        try:
+            wait_until("the lock", lambda: list(locks.glob("?" * 64)), every=0.002)
+            os.killpg(pruning.pid, signal.SIGSTOP)
+            assert "already locked" in offsite("restic", "base", "snapshots", code=1)
+            offsite("fetch", tmp_path / "fetched")
+            assert list((tmp_path / "fetched/7").rglob("archive-source"))
+            with subprocess.Popen([*command, "copy", "base", data, data]) as copy:
+                children = pathlib.Path(f"/proc/{copy.pid}/task/{copy.pid}/children")
+                wait_until("the copy waits", lambda: "sleep\n" in [
+                    pathlib.Path(f"/proc/{pid}/comm").read_text()
+                    for pid in children.read_text().split()])
+                os.killpg(pruning.pid, signal.SIGCONT)
+            assert copy.returncode == 0
+        finally:
+            os.killpg(pruning.pid, signal.SIGKILL)
+
+
+def test_every_node_says_when_none_copies_any_more(new_cluster, tmp_path):
+    cluster, broken = new_cluster(nodes=3, start=False), tmp_path / "broken"
+    command = ["test", "!", "-e", str(broken)]
+    for node in cluster.nodes:
+        configure(node, directory=str(tmp_path / "backups"), archive=True, archiveIntervalSeconds=1)
+    configure(cluster[1], command=command, archiveCommand=command)
+    cluster.start()
+    asked = cluster[3]
+
+    def wait_stopped(is_stopped):
+        cluster.advance_until("the state", lambda: (
+            asked.status()["ready"] and metric(asked, "off_site_stopped") == is_stopped))
+        said = roundhouse("status", "--config", asked.path).stderr
+        assert ("no node has copied backups off-site since" in said) == is_stopped
+
+    wait_stopped(False)
+    desk = Desk(cluster, None, ["Ana"])
+    cluster.advance_until("the first copy", (asked.data / "off-site").exists)
+    broken.touch()
+    desk.write(new_user(), "Hello")
+    wait_stopped(True)
+    broken.unlink()
+    wait_stopped(False)
+    cluster.kill()
+    start_nodes(cluster, cluster[2], asked)
+    wait_stopped(True)
+    for node in cluster.running():
+        node.shim.set_clock(15 * 86_400)
+    wait_stopped(False)

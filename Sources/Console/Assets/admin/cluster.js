@@ -83,11 +83,16 @@ function showExpiry(node, expiry) {
 
 /** `backup` is absent in a rehearsal, and from a node of an earlier release. */
 function showBackup(node, backup) {
-    node.hidden = !['overdue', 'unknown', 'unscheduled'].includes(backup?.state);
+    const isLate = ['overdue', 'unknown', 'unscheduled'].includes(backup?.state);
+    const stoppedAt = backup?.offSiteStoppedAt;
+    node.hidden = !isLate && !stoppedAt;
     if (node.hidden) return;
     set(node, { 'data-tone': 'warn' });
-    updateChildren(node, icon('warn'), h('div', h('p', t(`cluster.backup.${backup.state}`)),
-        backup.newestAt && h('p', t('cluster.backupNewest', { time: full(backup.newestAt) }))));
+    updateChildren(node, icon('warn'), h('div',
+        isLate && h('p', t(`cluster.backup.${backup.state}`)),
+        isLate && backup.newestAt
+            && h('p', t('cluster.backupNewest', { time: full(backup.newestAt) })),
+        stoppedAt && h('p', t('cluster.offSiteStopped', { time: full(stoppedAt) }))));
 }
 
 /** How many more voters can fail before the quorum is lost; negative if it is lost. */

@@ -6,11 +6,12 @@ import Transport
 import Wire
 
 /// `roundhouse init`: writes a folder with everything that a node needs, for each node of a new
-/// cluster or for one that joins later.
+/// cluster or for those that join later.
 struct ClusterSetup {
     private static let drainSeconds: Int64 = 10
     /// Fewer than the setting's default, because these backups share the data's disk.
     private static let keptBackups: Int64 = 4
+    private static let offSiteFile = "offsite.env"
 
     let directory: SetupDirectory
     /// The values of `--cluster`, `--data-directory` and `--telegram-api`.
@@ -18,12 +19,8 @@ struct ClusterSetup {
     let dataDirectory: String?
     let telegramAPI: String?
 
-    /// Sets up a new cluster with one node for each host.
-    func create(hosts: [NodeHostName]) throws {
-        guard hosts.count <= NodeConfiguration.maxMembers else {
-            throw Arguments.Problem(
-                description: "a cluster has at most \(NodeConfiguration.maxMembers) nodes")
-        }
+    /// Sets up a new cluster with one node for each host. `offSite` is a restic repository's URL.
+    func create(hosts: [NodeHostName], offSite: String?) throws {
         try checkReachable(hosts)
         let authority = try ClusterAuthority(cluster: cluster ?? "roundhouse")
         var plans: [NodePlan] = []
@@ -42,10 +39,11 @@ struct ClusterSetup {
         }
         let data =
             dataDirectory ?? (SetupFiles.isUnderEtc(directory.path) ? "/var/lib/roundhouse" : nil)
-        let backup: JSONValue = [
-            "directory": Self.backupDirectory(beside: data), "keep": .int(Self.keptBackups),
-            "archive": true,
-        ]
+        let backup = JSONValue.object(
+            [
+                .init("directory", Self.backupDirectory(beside: data)),
+                .init("keep", .int(Self.keptBackups)), .init("archive", true),
+            ] + (offSite == nil ? [] : [.init("offSiteFile", .text(Text(Self.offSiteFile)))]))
         let settings = withTelegram([
             .init("members", .array(members)),
             .init("bootstrap", ["login": "admin", "passwordFile": "admin.password"]),
@@ -53,11 +51,17 @@ struct ClusterSetup {
             .init("backup", backup),
         ])
         let password = Base64URL.string(SecureRandom.bytes(18)) + "\n"
-        let shared: [SetupFiles.File] = [
+        var shared: [SetupFiles.File] = [
             authority.certificateFile,
             .init(name: "cluster.key", text: ClusterKey.make(), isSecret: true),
             .init(name: "admin.password", text: password, isSecret: true),
         ]
+        if let offSite {
+            let url = offSite.replacingOccurrences(of: "'", with: #"'\''"#)
+            let secret = Hex.string(SecureRandom.bytes(32))
+            let text = "RESTIC_REPOSITORY='\(url)'\nRESTIC_PASSWORD=\(secret)\n"
+            shared.append(.init(name: Self.offSiteFile, text: text, isSecret: true))
+        }
 
         try SetupFiles(forNodesIn: directory.path).ensureDirectory(directory.path)
         try SetupFiles().createFolder(directory.path + "/ca", authority.files)
@@ -76,8 +80,9 @@ struct ClusterSetup {
             authority.cluster)
     }
 
-    /// Sets up a node that joins the cluster, with the key and settings of the newest node folder.
-    func add(node id: Int, host: NodeHostName) throws {
+    /// Sets up nodes that join the cluster, with the key and settings of the newest node folder.
+    /// If they replace the earlier nodes, those nodes' folders are renamed.
+    func add(from id: Int, hosts: [NodeHostName], replaces: Bool) throws {
         let authority = try directory.authority()
         try authority.confirm(cluster: cluster)
         guard !SetupFiles.exists(directory.folder(ofNode: id)) else {
@@ -96,17 +101,29 @@ struct ClusterSetup {
             throw Arguments.Problem(
                 description: "node IDs are never reused; choose an ID above \(highest)")
         }
-        let others = try directory.nodesWithFolders.compactMap(existingPlan)
-        try checkReachable([host] + others.map(\.host))
-        let plan = NodePlan(id: id, host: host, besides: others)
+        guard id + hosts.count - 1 <= UInt16.max, hosts.count > 1 || !replaces else {
+            throw Arguments.Problem(
+                description: "--replace needs at least two hosts, and IDs end at \(UInt16.max)")
+        }
+        let earlier = directory.nodesWithFolders
+        let others = replaces ? [] : try earlier.compactMap(existingPlan)
+        try checkReachable(hosts, besides: others.map(\.host))
+        var plans: [NodePlan] = []
+        for host in hosts {
+            plans.append(NodePlan(id: id + plans.count, host: host, besides: others + plans))
+        }
+        // Several nodes have the same URL only if it is a load balancer's.
+        let urls = try earlier.compactMap { try settings(ofNode: $0)["public"]?["url"]?.string }
+        if urls.count > 1, Set(urls).count == 1 {
+            for place in plans.indices { plans[place].sharedURL = urls[0] }
+        }
         let listed = founders.compactMap { $0["peer"] } + (model["join"]?.elements ?? [])
-        let peers = Set(others.map(\.peerAddress) + listed.compactMap(\.string))
-            .subtracting([plan.peerAddress]).sorted()
+        let peers = Set(
+            (others + plans).map(\.peerAddress) + (replaces ? [] : listed.compactMap(\.string)))
         let inherited = (model.members ?? []).filter {
             !["members", "join", "bootstrap", "backup"].contains($0.name.string)
         }
-        let join = JSONValue.Member("join", .array(peers.map { .text(Text($0)) }))
-        let shared = [
+        var shared = [
             SetupFiles.File(name: "ca.pem", text: try TextFile(folder + "/ca.pem").text),
             .init(
                 name: "cluster.key", text: try TextFile(folder + "/cluster.key").text,
@@ -121,10 +138,23 @@ struct ClusterSetup {
             let rest = (backup?.members ?? []).filter { $0.name != "directory" }
             backup = .object([.init("directory", Self.backupDirectory(beside: data))] + rest)
         }
-        var copied = [join] + inherited
-        if let backup { copied.append(.init("backup", backup)) }
-        try write(plan, authority, data: data, settings: withTelegram(copied), shared: shared)
-        SetupReport(directory: directory, plans: [plan], data: data, backup: backup).printAddition()
+        if let name = backup?["offSiteFile"]?.string, !name.contains("/") {
+            let text = try TextFile("\(folder)/\(name)").text
+            shared.append(.init(name: name, text: text, isSecret: true))
+        }
+        for plan in plans {
+            let join = peers.subtracting([plan.peerAddress]).sorted().map {
+                JSONValue.text(Text($0))
+            }
+            var copied = [.init("join", .array(join))] + inherited
+            if let backup { copied.append(.init("backup", backup)) }
+            try write(plan, authority, data: data, settings: withTelegram(copied), shared: shared)
+        }
+        for old in earlier.map(directory.folder) where replaces {
+            try FileManager.default.moveItem(atPath: old, toPath: old + ".replaced")
+        }
+        SetupReport(directory: directory, plans: plans, data: data, backup: backup)
+            .printAddition(replaces: replaces)
     }
 
     /// Beside the data directory, so that a node can write to it wherever it can create its data,
@@ -145,7 +175,14 @@ struct ClusterSetup {
             directory.folder(ofNode: plan.id), shared + certificate + [configuration])
     }
 
-    private func checkReachable(_ hosts: [NodeHostName]) throws(Arguments.Problem) {
+    private func checkReachable(_ new: [NodeHostName], besides others: [NodeHostName] = [])
+        throws(Arguments.Problem)
+    {
+        guard new.count <= NodeConfiguration.maxMembers else {
+            throw Arguments.Problem(
+                description: "a cluster has at most \(NodeConfiguration.maxMembers) nodes")
+        }
+        let hosts = new + others
         guard let local = hosts.first(where: { $0.loopback != nil }),
             let remote = hosts.first(where: { $0.loopback == nil })
         else { return }

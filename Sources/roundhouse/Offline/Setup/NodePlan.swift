@@ -9,6 +9,8 @@ struct NodePlan {
     let host: NodeHostName
     /// Added to each port, where nodes share a host.
     let portOffset: Int
+    /// The public URL of all nodes, if a load balancer has one.
+    var sharedURL: String?
 
     /// Takes the first ports that no other node on the host uses.
     init(id: Int, host: NodeHostName, besides others: [NodePlan]) {
@@ -22,7 +24,7 @@ struct NodePlan {
         self.portOffset = portOffset
     }
 
-    var url: String { "https://" + address(host.name, Self.firstPorts.public) }
+    var url: String { sharedURL ?? "https://" + address(host.name, Self.firstPorts.public) }
 
     /// Where other nodes connect.
     var peerAddress: String { address(host.peerHost, Self.firstPorts.peer) }

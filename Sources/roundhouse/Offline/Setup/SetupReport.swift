@@ -36,16 +36,23 @@ struct SetupReport {
             """)
     }
 
-    func printAddition() {
+    func printAddition(replaces: Bool) {
         print("Created:")
         printFolders()
-        printBackups()
+        if replaces {
+            print(
+                "\nThe earlier nodes' folders now end in .replaced. Restore the backup on node "
+                    + "\(first.id) BEFORE you start it.")
+        } else {
+            printBackups()
+        }
         printStart()
+        let added = plans.dropFirst(replaces ? 1 : 0).map { "\($0.id) \($0.peerAddress)" }
         print(
             """
 
-            Then add it, on a running node:
-              roundhouse members add \(first.id) \(first.peerAddress) --wait --config FILE
+            Then add \(added.count == 1 ? "it" : "them"), on a running node:
+              roundhouse members add \(added.joined(separator: " ")) --wait --config FILE
             """)
     }
 
@@ -58,7 +65,13 @@ struct SetupReport {
             return print("\nThis node makes no backups. To schedule them, set backup.directory.")
         }
         let place = path.hasPrefix("/") ? path : "\(path)/ in the node's folder"
-        print("\nScheduled backups go to \(place). Keep a copy off-site.")
+        guard let file = backup?["offSiteFile"]?.string else {
+            return print("\nScheduled backups go to \(place). Keep a copy off-site.")
+        }
+        print("\nScheduled backups go to \(place), and off-site. Each machine needs restic.")
+        guard first.id == 1 else { return }
+        let settings = Self.quoted("\(directory.folder(ofNode: 1))/\(file)")
+        print("Create the repositories once:\n  roundhouse-offsite --settings \(settings) init")
     }
 
     private func printStart() {
