@@ -266,7 +266,7 @@ extension RoutingState {
 
     /// A click's token came back for the first time.
     mutating func didStart(_ session: Session, by touch: Touch) {
-        convert(start: touch, in: session)
+        if !draft.isReissued { convert(start: touch, in: session) }
     }
 }
 
@@ -502,7 +502,7 @@ extension RoutingState {
     mutating func offerToBot(
         _ arrival: Arrival, _ chat: Chat, after previous: Session?, isNew: Bool, in slot: Int
     ) -> SessionID? {
-        guard arrival.message.extras.chatKind == .bot else { return nil }
+        guard arrival.message.extras.chatKind == .bot, !draft.isReissued else { return nil }
         if rooms[slot].project.settings.botProgram.enabled {
             return openForBot(arrival, chat, after: previous, in: slot)
         }
@@ -515,7 +515,9 @@ extension RoutingState {
 
     /// A message has joined a session in the state `bot`.
     mutating func continueWithBot(_ arrival: Arrival, _ session: inout Session, in slot: Int) {
-        if hasMenu(session.project) {
+        if draft.isReissued {
+            leaveBot(&session, hasMenu(session.project) ? .freeText : .unreachable)
+        } else if hasMenu(session.project) {
             continueMenu(arrival, &session, in: slot)
         } else if hasProgram(session.project) {
             setMenuPlace(nil, of: &session)

@@ -44,7 +44,9 @@ extension Program {
                     + "--until latest or --until TIME",
                 code: 74)
         }
-        let needingArchive = ["accept-gaps", "undo-erasures", "undo-unsubscribes"]
+        let needingArchive = [
+            "accept-gaps", "undo-erasures", "undo-unsubscribes", "undo-revocations",
+        ]
         if let flag = needingArchive.first(where: arguments.flags.contains) {
             throw Arguments.Problem(description: "--\(flag) needs --until")
         }

@@ -22,7 +22,7 @@ struct ArchiveCheck {
     func check(against live: Replica) throws -> Bool {
         var replay = OfflineReplay(try disk.storedState(), at: disk.mark)
         let (target, time) = (replay.state.routing, replay.meta.time)
-        var later = LaterHistory(after: replay.state)
+        var later = LaterHistory(after: replay.state, at: Int64(disk.mark.index.rawValue))
         var sent: [OutboxID] = []
         for entry in archived where entry.index <= live.mark.index {
             guard let (command, outcome) = try replay.apply(entry) else { continue }
@@ -37,21 +37,26 @@ struct ArchiveCheck {
             throw Violation("the backup at \(disk.mark.index) and its archive give another state")
         }
         later.noteEnd(replay.state.routing)
-        try checkRestore(later, at: time, sent: sent)
+        let span = time...max(time, replay.meta.time)
+        try checkRestore(later, over: span, sent: sent)
         later.noteGap()
-        try checkRestore(later, at: time, sent: target.pendingMessages.map(\.id))
+        try checkRestore(later, over: span, sent: target.pendingMessages.map(\.id))
         return target.level < live.state.routing.level
     }
 
-    private func checkRestore(_ later: LaterHistory, at time: LogTime, sent: [OutboxID]) throws {
+    private func checkRestore(
+        _ later: LaterHistory, over span: ClosedRange<LogTime>, sent: [OutboxID]
+    ) throws {
         func row(_ table: RowTable, _ id: SessionID) -> [UInt8]? {
             disk.rows[.init(table: table.rawValue, major: id.rawValue, minor: 0)]
         }
-        let history = try later.continuation(
-            at: NewHistory.lowestIndex, time: time, wall: time, erases: true, unsubscribes: true
-        ) { id in
+        func read(_ id: SessionID) -> [EvictedSession] {
             [EvictedSession(id, row: row(.evictedSession, id) ?? [], tags: row(.evictedTags, id))]
         }
+        let history = try later.continuation(
+            at: NewHistory.lowestIndex, time: span.lowerBound, end: span.upperBound,
+            wall: span.upperBound, LaterHistory.Choices(), reading: read
+        ) { new, _, _ in new }
         history.state.checkInvariants()
         if let id = sent.first(where: { history.state.outbox($0)?.state == .queued }) {
             throw Violation("a restore to \(disk.mark.index) sends message \(id) again")

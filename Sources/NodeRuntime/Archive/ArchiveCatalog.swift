@@ -33,14 +33,24 @@ struct ArchiveCatalog {
     private(set) var highestIndex = LogIndex.zero
     /// The histories that have a segment, or the name of one.
     private(set) var archivedHistories: Set<UInt64> = []
+    /// The files that were found only in the node's own backup directory.
+    private(set) var unnamed: Set<String> = []
+    private var found: Set<String> = []
     /// The files that cannot be used, and why.
     var problems: [String] = []
 
     /// Searches directories recursively. If one of the paths is a backup, only the files of its
-    /// lineage are used.
-    init(_ paths: [String], cluster: String) throws {
+    /// lineage are used. `own` is the node's backup directory, which need not exist.
+    init(_ paths: [String], own: String?, cluster: String) throws {
         var files: Set<SegmentFile> = []
         for path in paths { try search(path, cluster: cluster, &files) }
+        if let own, access(own, R_OK) == 0 {
+            let named = found
+            try search(own + "/.", cluster: cluster, &files)
+            unnamed = found.subtracting(named)
+        } else if let own, errno != ENOENT {
+            problems.append("\(own): cannot be read")
+        }
         highestIndex = (files.map(\.last) + bases.map(\.mark.index)).max() ?? .zero
         unverified = files
         let empty = EmptySeries.find(bases, files).filter { $0 != chosen?.lineage }
@@ -137,6 +147,7 @@ struct ArchiveCatalog {
                 throw StorageError(.foreign, file: root, "name only one backup, of \(cluster)")
             }
             chosen = base
+            found.insert(URL(fileURLWithPath: root).resolvingSymlinksInPath().path)
             return bases.append(base)
         }
         // A copy may have lost its folder's name; the digests then tell whose it is.
@@ -145,7 +156,8 @@ struct ArchiveCatalog {
             let prefix = "archive-\(cluster)-node"
             return name.hasPrefix(prefix) && UInt64(name.dropFirst(prefix.count)) != nil
         }
-        for path in list(URL(fileURLWithPath: root).resolvingSymlinksInPath().path) {
+        for path in list(URL(fileURLWithPath: root).resolvingSymlinksInPath().path)
+        where found.insert(path).inserted {
             let names = path.split(separator: "/")
             let (name, end) = (names.last ?? "", ArchiveWriter.newestEnd)
             if let file = SegmentFile(path: path) {
@@ -154,7 +166,9 @@ struct ArchiveCatalog {
                 // Without this file, only a missing last segment goes unnoticed.
                 let newest = (try? String(contentsOfFile: path, encoding: .utf8)) ?? ""
                 let file = SegmentFile(path: path.dropLast(end.count) + newest)
-                if let file { files.insert(file) }
+                guard let file else { continue }
+                files.insert(file)
+                if access(file.path, F_OK) != 0 { found.insert(file.path) }
             } else if name.hasPrefix("backup-\(cluster)-node"), name.hasSuffix(".db") {
                 do {
                     let base = try BaseBackup(path: path)

@@ -7,7 +7,8 @@ import Storage
 import Wire
 
 /// Applies the log archive to a base backup up to a target, and then reads on to the archive's end
-/// to learn what must not be forgotten. Memory holds one block of entries and two states.
+/// to learn what must not be forgotten. Memory holds one block of entries, two states and the
+/// messages after the target.
 package final class ArchiveReplay {
     /// Entries that no intact segment has.
     package struct Gap {
@@ -24,8 +25,8 @@ package final class ArchiveReplay {
     /// An entry of the audit log with its log index.
     package typealias Change = (index: Int64, line: AuditLine)
 
-    /// How many audited changes are kept on each side of the target.
-    private static let maxChanges = 15
+    /// How many audited changes are shown on each side of the target.
+    package static let maxChanges = 15
     /// The rows are written in transactions of about this size.
     private static let batchBytes = 8 << 20
 
@@ -36,23 +37,24 @@ package final class ArchiveReplay {
     /// The fingerprint of that state's cluster key; nil if only its rotation or secrets can tell.
     package private(set) var restoredKey: [UInt8]?
     /// What followed that state.
-    package private(set) var later = LaterHistory(after: ReplicatedState())
+    package private(set) var later = LaterHistory(after: ReplicatedState(), at: 0)
     /// The gaps after that state.
     package private(set) var gaps: [Gap] = []
     /// When the later histories in the archive began.
     package private(set) var laterHistories: [LogTime] = []
     /// The last audited changes that are restored.
     package private(set) var changesBefore: [Change] = []
-    /// The first audited changes that are not.
+    /// The audited changes that are not.
     package private(set) var changesAfter: [Change] = []
-    /// How many more of those there are.
-    package private(set) var moreChanges = 0
+    /// The log time of the command that follows the restored state; nil if that is not known.
+    private var nextTime: LogTime?
     /// The log time at which the archive ends.
     package private(set) var endTime: LogTime
     /// The highest node ID that was ever used.
     package private(set) var highestNode = NodeID(0)
 
-    private let target: RestoreTarget
+    /// The point to restore to.
+    package let target: RestoreTarget
     private var evictions = ReplayedEvictions()
     private var catalog: ArchiveCatalog
     private let adoptsKey: Bool
@@ -64,15 +66,17 @@ package final class ArchiveReplay {
     /// The fingerprints of the keys that the cluster is known to have had.
     private var keys: Set<[UInt8]> = []
 
-    /// Finds and loads the newest usable backup before the target.
+    /// Finds and loads the newest usable backup before the target. The node's own backup
+    /// directory is read as well, but only `paths` decide what is restored.
     package init(
-        _ paths: [String], cluster: Text, target: RestoreTarget, adoptsKey: Bool,
-        _ progress: BackupProgress
-    )
-        throws
-    {
-        var catalog = try ArchiveCatalog(paths, cluster: "\(cluster)")
-        let early = catalog.bases.filter {
+        _ paths: [String], for configuration: NodeConfiguration, target: RestoreTarget,
+        adoptsKey: Bool, _ progress: BackupProgress
+    ) throws {
+        let cluster = configuration.cluster
+        var catalog = try ArchiveCatalog(
+            paths, own: configuration.backup?.directory, cluster: "\(cluster)")
+        let named = catalog.bases.filter { !catalog.unnamed.contains($0.path) }
+        let early = named.filter {
             target.includes($0.mark.index, at: $0.time, history: $0.lineage.history)
         }
         var found: (BaseBackup, OfflineReplay)?
@@ -81,7 +85,7 @@ package final class ArchiveReplay {
             if found != nil { break }
         }
         guard let (base, replay) = found else {
-            let oldest = catalog.bases.map(\.time.milliseconds).min().map {
+            let oldest = named.map(\.time.milliseconds).min().map {
                 " before the target; the oldest is of \(RFC3339.text(milliseconds: $0))"
             }
             let problem = "no usable backup of the cluster \(cluster)\(oldest ?? "")"
@@ -92,6 +96,7 @@ package final class ArchiveReplay {
         try catalog.verify(after: base, target, progress)
         (self.adoptsKey, self.target) = (adoptsKey, target)
         let own = catalog.segments.filter { $0.file.lineage.history == base.lineage.history }
+            .filter { !catalog.unnamed.contains($0.file.path) }
         wanted = own.compactMap(\.wanted).max() ?? .zero
         (self.catalog, self.base, self.progress) = (catalog, base, progress)
         (restored, endTime) = (replay, base.time)
@@ -119,20 +124,57 @@ package final class ArchiveReplay {
         !gaps.isEmpty || unread != nil || lacksSegments || unreachedHistory != nil
     }
 
+    /// Whether the restored state is known to be the one at the target.
+    package var reachesTarget: Bool {
+        guard restored.index >= wanted else { return false }
+        switch target {
+        case .entry(let index): return restored.index == index
+        case .time(let time):
+            return unreachedHistory == nil
+                && (restored.meta.time == time || time < nextTime ?? time)
+        case .latest:
+            let named = catalog.segments.map(\.file).filter { !catalog.unnamed.contains($0.path) }
+            return !lacksSegments && !named.contains { $0.last > restored.index }
+        }
+    }
+
+    /// Whether the node's own backup directory was not named, and goes beyond the restored entry.
+    package var continuesInOwnDirectory: Bool {
+        catalog.segments.contains {
+            $0.file.last > restored.index && catalog.unnamed.contains($0.file.path)
+        }
+    }
+
+    /// The customers whose conversations went on after the restored entry, unless they are erased.
+    package var customers: some Sequence<LaterConversations.Customer> {
+        later.customers { try evictions.read($0, after: base) }
+    }
+
     /// How many customers were erased after the restored entry.
     package var erasureCount: Int {
         later.erasures.count { try evictions.read($0, after: base) }
     }
 
-    /// The start of the new history, after `run`. Changes no file.
-    package func continuation(erases: Bool, unsubscribes: Bool, newest: FeatureLevel) throws
-        -> Continuation
-    {
+    /// The start of the new history, after `run`, for a cluster with these keys. Changes no file.
+    package func continuation(
+        _ choices: LaterHistory.Choices, secrets: Keyring, newest: FeatureLevel
+    ) throws -> Continuation {
         let wall = LogTime(milliseconds: WallClock.now())
         let history = try later.continuation(
             at: NewHistory.index(after: Int64(catalog.highestIndex.rawValue), at: wall),
-            time: restored.meta.time, wall: wall, erases: erases, unsubscribes: unsubscribes
-        ) { try evictions.read($0, after: base) }
+            time: restored.meta.time, end: endTime, wall: wall, choices,
+            reading: { try evictions.read($0, after: base) }
+        ) { new, old, kind in
+            let purpose: Secrets.Purpose =
+                switch kind {
+                case .botToken: .botToken
+                case .webhookSecret: .webhookSecret
+                case .twoFactor: .twoFactorSecret
+                }
+            return secrets.open(new, for: purpose).map {
+                $0 == secrets.open(old, for: purpose) ? old : secrets.seal($0, for: purpose)
+            }
+        }
         try BackupFile.check(history.state.level, of: base.path, newest: newest)
         return history
     }
@@ -144,7 +186,7 @@ package final class ArchiveReplay {
         }
         keys = try Self.keys(of: base, restored)
         try restore(to: store)
-        later = LaterHistory(after: restored.state)
+        later = LaterHistory(after: restored.state, at: Int64(restored.index.rawValue))
         try readOn(from: restored, of: base)
         let histories = catalog.bases.map(\.lineage) + catalog.segments.map(\.file.lineage)
         for history in Set(histories.map(\.history)).sorted() where history > base.lineage.history {
@@ -215,7 +257,9 @@ package final class ArchiveReplay {
             let backup = current.backup
             try follow(&current.replay, from: backup, through: nil) { replay, result, _ in
                 noteChanges(in: replay, isRestored: false)
-                if let result { later.note(result.command, result.outcome, in: replay) }
+                guard let result else { return }
+                if nextTime == nil, backup.path == base.path { nextTime = replay.meta.time }
+                later.note(result.command, result.outcome, in: replay)
             }
             if let file = disputed.first { throw catalog.mismatch(file.path, backup.path) }
             let (index, meta) = (current.replay.index, current.replay.meta)
@@ -372,10 +416,8 @@ package final class ArchiveReplay {
         guard let line = try? AuditLine(value: value) else { return }
         if isRestored {
             changesBefore = changesBefore.suffix(Self.maxChanges - 1) + [(index, line)]
-        } else if changesAfter.count < Self.maxChanges {
-            changesAfter.append((index, line))
         } else {
-            moreChanges += 1
+            changesAfter.append((index, line))
         }
     }
 }

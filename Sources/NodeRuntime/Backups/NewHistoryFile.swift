@@ -75,18 +75,15 @@ package struct NewHistoryFile {
         }
     }
 
-    /// Makes the file from a backup and the log archive. `review` can refuse what was found there.
+    /// Makes the file from a backup and the log archive. `review` runs once the archive is read,
+    /// and can refuse what was found there.
     package init(
-        _ archive: ArchiveReplay, erases: Bool, unsubscribes: Bool, in directory: DataDirectory,
-        configuration: NodeConfiguration, progress: BackupProgress, review: () throws -> Origin
+        _ archive: ArchiveReplay, in directory: DataDirectory, identity: StoreIdentity,
+        progress: BackupProgress, review: () throws -> (Continuation, Origin)
     ) throws {
-        let identity = Stores.identity(configuration)
         try self.init(.file(archive.base.path), in: directory, identity, progress) { store, _ in
             try archive.run(writingTo: store)
-            let origin = try review()
-            let history = try archive.continuation(
-                erases: erases, unsubscribes: unsubscribes, newest: configuration.newestLevel)
-            return (history, origin)
+            return try review()
         }
     }
 
@@ -103,8 +100,7 @@ package struct NewHistoryFile {
             let (prepared, origin) = try prepare(store, name)
             var history = prepared
             origin.audit(in: &history)
-            var mark = store.applied
-            mark.index = LogIndex(UInt64(history.index))
+            let mark = history.mark(after: store.applied)
             try store.write(history.applied.rows, applied: mark)
             store.close()
             let previous = try Lineage(of: store.path).history

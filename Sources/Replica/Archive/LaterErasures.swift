@@ -11,6 +11,13 @@ package struct LaterErasures {
         package let description: String
     }
 
+    /// A customer's last erasure.
+    struct Last {
+        let id: ErasureID
+        /// Removes them from histories that they share with others.
+        let redaction: HistoryRedaction
+    }
+
     private enum Customer: Hashable {
         case user(TelegramID)
         case ofSession(SessionID, isWholePerson: Bool)
@@ -105,10 +112,23 @@ package struct LaterErasures {
         }
     }
 
-    /// Begins each erasure again. The restored leader finishes them. Returns each customer's last
-    /// request.
-    func carry(into history: inout Continuation, reading read: Reader) throws -> [Chat: ErasureID] {
-        var erased: [Chat: ErasureID] = [:]
+    /// Each erased customer's last request.
+    func last(reading read: Reader) -> [Chat: Last] {
+        var last: [Chat: Last] = [:]
+        for (id, request) in requests.sorted(by: { $0.key < $1.key }) {
+            // `carry` reports an unreadable session.
+            guard let chat = try? customer(of: request, read),
+                last[chat] == nil || !repetitions.contains(id)
+            else { continue }
+            let redaction = names[chat] ?? HistoryRedaction(of: chat.user, before: id.rawValue)
+            last[chat] = Last(id: id, redaction: redaction)
+        }
+        return last
+    }
+
+    /// Begins each erasure again. The restored leader finishes them.
+    func carry(into history: inout Continuation, reading read: Reader) throws {
+        var erased: Set<Chat> = []
         for (id, request) in requests.sorted(by: { $0.key < $1.key }) {
             func failure(_ reason: String) -> Failure {
                 Failure(
@@ -118,10 +138,8 @@ package struct LaterErasures {
             guard let chat = try customer(of: request, read) else {
                 throw failure("its session is unreadable")
             }
-            let isFirst = erased[chat] == nil
-            if isFirst || !repetitions.contains(id) { erased[chat] = id }
             // The manager's account may be newer than the target.
-            guard isFirst,
+            guard erased.insert(chat).inserted,
                 let by = request.by.flatMap({ target.agent($0) })
                     ?? target.agents.first(where: \.isAdmin)
             else { continue }
@@ -129,11 +147,8 @@ package struct LaterErasures {
                 history.issue(.raiseLevel(to: Behaviour.erasure.level))
             }
             let command = Command.erasure(.eraseCustomer(chat.user, of: chat.project, by: by.id))
-            while let session = history.state.evictedSessions(neededBy: command).first {
-                history.issue(.eviction(.restore(try read(session), readAt: history.index)))
-                guard !history.state.isEvicted(session) else {
-                    throw failure("session \(session) is unreadable")
-                }
+            if let session = try history.loadSessions(neededBy: command, reading: read) {
+                throw failure("session \(session) is unreadable")
             }
             let outcome = history.issue(command)
             // A customer who first wrote after the target has no data.
@@ -144,7 +159,6 @@ package struct LaterErasures {
                 history.state.keepNames(of: found, for: ErasureID(history.index))
             }
         }
-        return erased
     }
 
     private func customer(of request: Request, _ read: Reader) throws -> Chat? {

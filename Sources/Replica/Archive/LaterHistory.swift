@@ -3,6 +3,15 @@ import Wire
 
 /// What a restore must not forget of the entries after its target.
 package struct LaterHistory {
+    /// What the operator can have undone instead of carried over.
+    package struct Choices {
+        /// Whether erasures, unsubscribes and revoked access are carried over.
+        package var erases = true, unsubscribes = true, revokes = true
+
+        /// Carries everything over.
+        package init() {}
+    }
+
     /// What must not be sent again.
     package private(set) var deliveries: LaterDeliveries
     /// Whose data must not come back.
@@ -13,12 +22,15 @@ package struct LaterHistory {
     private let target: RoutingState
     private var handovers = LaterHandovers()
     private var requests: LaterRequests
+    private var access: LaterAccess
+    private var conversations: LaterConversations
+    private var events = LaterEvents()
     /// The last known set of each project, for the target's history and each later one. A later
     /// one may have forgotten an unsubscribe, so only one that it had and then dropped is undone.
     private var unsubscribed: [[ProjectID: UnsubscribedCustomers]] = [[:]]
     /// The first known sets of the later histories, by their place in `unsubscribed`.
     private var inherited: [Int: [ProjectID: UnsubscribedCustomers]] = [:]
-    /// The state before a gap, on which later commands are tried to see whether they unsubscribe.
+    /// The state before a gap, on which later commands are tried to estimate their effects.
     private var beforeGap: RoutingState?
     /// Those that an erasure has removed, which count if the erasure is undone.
     private var erasedUnsubscribes: [(chat: Chat, by: Unsubscriber)] = []
@@ -26,9 +38,10 @@ package struct LaterHistory {
     /// The commands that made the target's groups supergroups.
     private var upgrades: [ConnectedChatID: Command] = [:]
 
-    /// Nothing has followed this state yet.
-    package init(after state: ReplicatedState) {
+    /// Nothing has followed the state of this log index yet.
+    package init(after state: ReplicatedState, at index: Int64) {
         target = state.routing
+        (access, conversations) = (LaterAccess(after: target), LaterConversations(after: index))
         requests = LaterRequests(after: state.keyedAnswers)
         (deliveries, erasures) = (LaterDeliveries(after: target), LaterErasures(after: target))
     }
@@ -51,6 +64,7 @@ package struct LaterHistory {
         erasures.noteNames(in: replay.applied.rows, of: replay.state.routing)
         requests.noteKeys(changedBy: replay.applied.rows, in: replay.state)
         defer { deliveries.noteBacklogs(changedBy: replay.applied.rows, in: replay.state.routing) }
+        noteEffects(of: command, outcome, replay.applied.rows, in: replay.state.routing)
         guard case .done(let id) = outcome else { return }
         // This outcome means that the result was ignored as outdated.
         if case .finishSending(_, _, let result) = command, id == 0, !result.isSent { return }
@@ -61,18 +75,29 @@ package struct LaterHistory {
     package mutating func noteUnapplied(_ command: Command, at index: Int64, time: LogTime) {
         deliveries.noteBatch(command)
         note(command, at: index, in: nil)
-        guard Self.canUnsubscribe(command), var state = beforeGap.take() else { return }
+        guard !Self.removesSessions(command), var state = beforeGap.take() else { return }
         var applied = Applied()
-        _ = state.apply(command, at: index, time: time, into: &applied)
+        let outcome = state.apply(command, at: index, time: time, into: &applied)
+        noteEffects(of: command, outcome, applied.rows, in: state)
         for row in applied.rows where row.table == .unsubscribed {
             remember(ProjectID(row.major), in: state)
         }
         beforeGap = state
     }
 
-    private static func canUnsubscribe(_ command: Command) -> Bool {
-        if case .through(_, let inner) = command { return canUnsubscribe(inner) }
-        return update(in: command) != nil || command.of(SubscriptionCommand.self) != nil
+    /// Beyond a gap, such a command would only make the state refuse the customers' next updates.
+    private static func removesSessions(_ command: Command) -> Bool {
+        if case .through(_, let inner) = command { return removesSessions(inner) }
+        if case .evict = command.of(EvictionCommand.self) { return true }
+        return command.of(ErasureCommand.self) != nil || command.of(RetentionCommand.self) != nil
+    }
+
+    private mutating func noteEffects(
+        of command: Command, _ outcome: Outcome, _ rows: [RowChange], in state: RoutingState
+    ) {
+        conversations.note(rows, of: Self.update(in: command), in: state)
+        events.note(command, rows, in: state, target: target)
+        if outcome.isDone { access.note(command, rows, in: state) }
     }
 
     private mutating func note(_ command: Command, at index: Int64, in state: RoutingState?) {
@@ -103,6 +128,7 @@ package struct LaterHistory {
     /// Takes the state at which a replay ends.
     package mutating func noteEnd(_ state: RoutingState) {
         beforeGap = state
+        access.note(state)
         for project in state.projects where project.lifecycle != .deleted {
             remember(project.id, in: state)
         }
@@ -115,6 +141,8 @@ package struct LaterHistory {
     package mutating func noteNewHistory() {
         deliveries.noteNewHistory()
         handovers.noteNewHistory()
+        if let beforeGap { access.note(beforeGap) }
+        access.noteNewHistory()
         beforeGap = nil
         unsubscribed.append([:])
     }
@@ -129,6 +157,7 @@ package struct LaterHistory {
         noteEnd(state)
         beforeGap = nil
         let place = unsubscribed.count - 1
+        conversations.noteBackup(state, continues: place == 0 || inherited[place] != nil)
         guard place > 0, inherited[place] == nil else { return }
         inherited[place] = unsubscribed[place]
         deliveries.noteQueue(in: state)
@@ -162,10 +191,18 @@ package struct LaterHistory {
         return all
     }
 
-    /// Begins a new history from the target, and repeats in it what must not be forgotten.
+    /// The customers whose conversations went on after the target, except those who were erased.
+    package func customers(reading read: LaterErasures.Reader)
+        -> some Sequence<LaterConversations.Customer>
+    {
+        conversations.customers(without: erasures.last(reading: read))
+    }
+
+    /// Begins a new history from the target at the log time `time`, and repeats in it what must
+    /// not be forgotten. Its timers run until `end`, the log time at which the archive ends.
     package func continuation(
-        at index: Int64, time: LogTime, wall: LogTime, erases: Bool, unsubscribes: Bool,
-        reading read: LaterErasures.Reader
+        at index: Int64, time: LogTime, end: LogTime, wall: LogTime, _ choices: Choices,
+        reading read: LaterErasures.Reader, resealing reseal: LaterAccess.Resealer
     ) throws -> Continuation {
         var state = target
         for (project, id) in lastUpdateIDs.sorted(by: { $0.key < $1.key }) {
@@ -175,15 +212,29 @@ package struct LaterHistory {
         for (_, upgrade) in upgrades.sorted(by: { $0.key < $1.key }) { history.issue(upgrade) }
         deliveries.carry(into: &history)
         var handovers = self.handovers
-        if erases { handovers.forget(try erasures.carry(into: &history, reading: read)) }
+        if choices.erases {
+            try erasures.carry(into: &history, reading: read)
+            handovers.forget(erasures.last(reading: read).mapValues(\.id))
+        }
         handovers.carry(into: &history, reading: read)
         // An erasure forgets an unsubscribe, which the customer may have repeated afterwards.
-        let missing = self.unsubscribes(missingIn: history.state)
-        for (chat, by) in missing + (erases ? [] : erasedUnsubscribes) where unsubscribes {
+        let missing = unsubscribes(missingIn: history.state)
+        for (chat, by) in missing + (choices.erases ? [] : erasedUnsubscribes)
+        where choices.unsubscribes {
             let needed: Behaviour = by == .customer ? .broadcasts : .unsubscribing
             if !history.state.level.has(needed) { history.issue(.raiseLevel(to: needed.level)) }
             history.state.unsubscribeAgain(chat, by: by)
         }
+        var access = self.access
+        if let beforeGap { access.note(beforeGap) }
+        access.carry(into: &history, revokes: choices.revokes, resealing: reseal)
+        let beforeTimers = history.index
+        history.issue(.advance)
+        let unanswered = customers(reading: read).compactMap { UnansweredRequest(of: $0) }
+        UnansweredRequest.carry(unanswered, into: &history, reading: read)
+        history.runTimers(until: end)
+        history.issue(.advance)
+        events.dropRepetitions(in: &history, since: beforeTimers)
         history.issue(.advance)
         history.write(requests.rows(hasGap: deliveries.hasGap, at: target.level))
         return history

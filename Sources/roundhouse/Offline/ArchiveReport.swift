@@ -11,9 +11,7 @@ struct ArchiveReport {
     private static let maxFields = 3
 
     let replay: ArchiveReplay
-    let target: RestoreTarget
-    let erases: Bool
-    let unsubscribes: Bool
+    let choices: LaterHistory.Choices
 
     func show() {
         let (restored, state) = (replay.restored, replay.restored.state.routing)
@@ -33,13 +31,30 @@ struct ArchiveReport {
             """)
         replay.changesBefore.forEach(show)
         print("  ---- the restore stops here ----")
-        replay.changesAfter.forEach(show)
-        if replay.moreChanges > 0 { print("  and \(replay.moreChanges) more") }
+        replay.changesAfter.prefix(ArchiveReplay.maxChanges).forEach(show)
+        let more = replay.changesAfter.count - ArchiveReplay.maxChanges
+        if more > 0 { print("  and \(more) more") }
         print("")
         for warning in warnings { print("Warning: \(warning)\n") }
     }
 
+    /// Lists the access that was revoked after the target.
+    func show(_ changes: [LaterAccess.Change]) {
+        var counts: [String: Int] = [:]
+        let lines = changes.map { $0.text(in: replay.restored.state.routing) }.filter { line in
+            counts[line, default: 0] += 1
+            return counts[line] == 1
+        }
+        guard !lines.isEmpty else { return }
+        print("Access that was revoked or replaced after the restored entry:")
+        for line in lines {
+            print("  \(line)\(counts[line] == 1 ? "" : " (\(counts[line]!) times)")")
+        }
+        print("")
+    }
+
     private var findings: String {
+        let (erases, unsubscribes) = (choices.erases, choices.unsubscribes)
         if replay.lacksSegments, replay.gaps.isEmpty, replay.laterHistories.isEmpty {
             return "Nothing is known about later messages, erasures and unsubscribes."
         }
@@ -47,7 +62,7 @@ struct ArchiveReport {
         let remark = replay.isIncomplete ? " (incomplete; see the warnings)" : ""
         return """
             In the archive after that entry\(remark):
-              customers' messages: \(later.customerMessages) (lost; Telegram will not resend them)
+              customers' messages: \(later.customerMessages) (undone; Telegram will not resend them)
               erasures:            \(replay.erasureCount) (\(erases ? "issued again" : undone))
               unsubscribes:        \(later.unsubscribeCount) \
             (\(unsubscribes ? "issued again" : undone))
@@ -84,7 +99,7 @@ struct ArchiveReport {
     /// Escapes the characters that could control a terminal.
     private func quoted(_ text: Text) -> String { text.string.debugDescription }
 
-    private var warnings: [String] {
+    var warnings: [String] {
         var all = replay.problems + replay.gaps.map(describe)
         if replay.restored.state.routing.projects.isEmpty {
             all.append(
@@ -97,7 +112,7 @@ struct ArchiveReport {
             all.append(
                 """
                 the target is in the history that began at \(time.text), which has no backup
-                  before the target. This restores an EARLIER history instead.
+                  before the target in these directories. This restores an EARLIER history instead.
                 """)
         }
         if let file = replay.unread {
@@ -106,9 +121,6 @@ struct ArchiveReport {
                 naming a backup leaves out newer files, such as \(file).
                   If they are this cluster's, their erasures and unsubscribes are UNKNOWN.
                 """)
-        }
-        if case .time(let time) = target, time > replay.endTime {
-            all.append("the archive ends before the target time.")
         }
         for time in replay.laterHistories {
             all.append("the cluster was restored or recovered at \(time.text); that is undone too.")
@@ -151,5 +163,46 @@ struct ArchiveReport {
                 + "in the gap are UNKNOWN,\n  and later unsubscribes can be incomplete."
         }
         return text + "\n  Their erasures and unsubscribes are taken from \(backup)."
+    }
+}
+
+extension LaterAccess.Change {
+    /// One line for the operator, which is safe to print.
+    func text(in state: RoutingState) -> String {
+        func account(_ id: AgentID) -> String {
+            state.agent(id)?.login.string.debugDescription ?? "agent \(id)"
+        }
+        func project(_ id: ProjectID) -> String {
+            "project \(state.project(id)?.settings.name.string.debugDescription ?? "\(id)")"
+        }
+        func token(_ id: APITokenID) -> String {
+            state.apiToken(id)?.name.string.debugDescription ?? "\(id)"
+        }
+        let permissions = lost.isEmpty ? "membership" : lost.auditWords.joined(separator: ", ")
+        let change =
+            switch grant {
+            case .account(let id): "\(account(id)) was deactivated"
+            case .administration(let id): "\(account(id)) ceased to be an administrator"
+            case .membership(let id, let place):
+                "\(account(id)) lost \(permissions) in \(project(place))"
+            case .password(let id): "the password of \(account(id)) was changed"
+            case .twoFactor(let id): "the second factor of \(account(id)) was changed"
+            case .companyAccount(let id): "the company account of \(account(id)) was unlinked"
+            case .signIn(let id, _): "a sign-in of \(account(id)) ended"
+            case .pushDevice(let id, _): "a push device of \(account(id)) was removed"
+            case .token(let id):
+                "the API token \(token(id)) was revoked"
+            case .bot(let id): "the bot token or webhook secret of \(project(id)) was replaced"
+            }
+        return switch result {
+        case .carried: "\(change): carried over"
+        case .undone: "\(change): UNDONE"
+        case .keptLastAdministrator:
+            "\(change): UNDONE, because the cluster needs this administrator. Create another "
+                + "administrator, and then repeat the change"
+        case .lacksKey:
+            "\(change): UNDONE, because the key file lacks the later cluster key. Add that key to "
+                + "the file before you restore, or repeat the change afterwards"
+        }
     }
 }

@@ -16,8 +16,13 @@ struct ArchiveRestore {
     let flags: Set<String>
 
     private var isRehearsal: Bool { flags.contains("rehearsal") }
-    private var erases: Bool { !flags.contains("undo-erasures") }
-    private var unsubscribes: Bool { !flags.contains("undo-unsubscribes") }
+    private var choices: LaterHistory.Choices {
+        var choices = LaterHistory.Choices()
+        choices.erases = !flags.contains("undo-erasures")
+        choices.unsubscribes = !flags.contains("undo-unsubscribes")
+        choices.revokes = !flags.contains("undo-revocations")
+        return choices
+    }
 
     /// Returns the exit code: 0 if it restored, and 75 after a dry run.
     func run() throws -> Int32 {
@@ -27,39 +32,40 @@ struct ArchiveRestore {
         defer { line.clear() }
         let progress = BackupProgress(report: { line.show($0, $1, of: $2) })
         let replay = try ArchiveReplay(
-            paths, cluster: configuration.cluster, target: target,
-            adoptsKey: flags.contains("adopt-key"), progress)
+            paths, for: configuration, target: target, adoptsKey: flags.contains("adopt-key"),
+            progress)
         if isDryRun {
             try replay.run(writingTo: nil)
             line.clear()
-            _ = try review(replay)
-            _ = try replay.continuation(
-                erases: erases, unsubscribes: unsubscribes, newest: configuration.newestLevel)
-            print(Backup.dryRunNote)
-            if replay.isIncomplete { print("Because of the gaps, also add --accept-gaps.") }
+            try review(replay).show(.dryRun)
             return 75
         }
         umask(0o077)
         let directory = try DataDirectory.open(configuration.dataDirectory)
+        var verdict: RestoreVerdict?
         let history = try NewHistoryFile(
-            replay, erases: erases, unsubscribes: unsubscribes, in: directory,
-            configuration: configuration, progress: progress
+            replay, in: directory, identity: Stores.identity(configuration), progress: progress
         ) {
             line.clear()
-            let secrets = try review(replay)
+            let found = try review(replay)
             guard !replay.isIncomplete || flags.contains("accept-gaps") else {
+                found.show(.refused)
                 throw Roundhouse.StartFailure(
                     description: "the archive has gaps, so nothing was restored; add another "
                         + "node's directory, or repeat the command with --accept-gaps",
                     code: 74)
             }
             try RehearsalMark.set(isRehearsal, in: directory.path)
-            try KeyEvidence.record(secrets, in: directory)
-            return Backup.origin(configuration, after: try members(replay), flags: flags)
+            try KeyEvidence.record(found.secrets, in: directory)
+            try found.undone.write()
+            verdict = found
+            let origin = Backup.origin(configuration, after: try members(replay), flags: flags)
+            return (found.undone.history, origin)
         }
         try Backup.install(
             history, in: directory, configuration, try members(replay), isRehearsal: isRehearsal,
-            knowsRecipients: !replay.later.deliveries.hasGap && unsubscribes)
+            knowsRecipients: !replay.later.deliveries.hasGap && choices.unsubscribes)
+        verdict?.show(.done)
         return 0
     }
 
@@ -72,10 +78,10 @@ struct ArchiveRestore {
         return members.reserving(through: replay.highestNode)
     }
 
-    /// Prints what the restore does, checks that this node can run it, and returns the key.
-    private func review(_ replay: ArchiveReplay) throws -> Keyring {
-        ArchiveReport(replay: replay, target: target, erases: erases, unsubscribes: unsubscribes)
-            .show()
+    /// Prints what the restore does, and checks that this node can run it.
+    private func review(_ replay: ArchiveReplay) throws -> RestoreVerdict {
+        let report = ArchiveReport(replay: replay, choices: choices)
+        report.show()
         let state = replay.restored.state.routing
         try BackupFile.check(state.level, of: replay.base.path, newest: configuration.newestLevel)
         _ = try members(replay)
@@ -85,22 +91,26 @@ struct ArchiveRestore {
             adoptsKey
             ? try evidence.replacement(keyFile: keyFile)
             : try evidence.verifiedSecrets(keyFile: keyFile)
+        let history = try replay.continuation(
+            choices, secrets: secrets, newest: configuration.newestLevel)
+        report.show(history.accessChanges)
         print(isRehearsal ? Backup.rehearsalNotes : consequences)
         if adoptsKey, !evidence.proves(secrets) {
             KeyAdoption.report(evidence, secrets, keyFile: keyFile)
         }
-        return secrets
+        return RestoreVerdict(
+            undone: UndoneAccount(replay, history, in: configuration.dataDirectory),
+            configuration: configuration, secrets: secrets, warnings: report.warnings.count)
     }
 
     private var consequences: String {
         """
         Restoring creates \(configuration.dataDirectory), with node \(configuration.node) as the \
         only member. Consequences:
-          - All other changes after the restored entry are lost, including revoked access.
-          - Nothing is known about the time after the archive ends. Erasures and unsubscribes of
-            that time are forgotten, and messages that were sent in it can be sent again.
+          - All other changes after the restored entry are undone.
+          - Nothing is known about the time after the archive ends. Its erasures, unsubscribes and
+            revoked access are forgotten, and its messages and webhook events can be sent again.
           - An erasure that found no customer left no entry, so repeat such requests.
-          - Timers that were running fire again, with their webhook events.
           - New IDs start far above the lost ones, and every unfinished broadcast is held.
         \(Backup.productionNotes)
         """

@@ -161,6 +161,11 @@ public enum Backup {
             if adoptsKey, !evidence.proves(secrets) {
                 KeyAdoption.report(evidence, secrets, keyFile: keyFile)
             }
+            if let own = configuration.backup, own.archive, access(own.directory, F_OK) == 0 {
+                print(
+                    "Warning: without --until, the log archive is not read, so later erasures and "
+                        + "revoked access are undone.")
+            }
             guard isForced || isRehearsal else {
                 print(dryRunNote)
                 return 75

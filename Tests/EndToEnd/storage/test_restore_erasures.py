@@ -65,6 +65,7 @@ def test_a_handover_after_an_erasure_stays_hidden(archive):
         archive.flush()
         archive.restore(target)
         archive.until("its backup", lambda count=count: len(archive.backups()) == count)
+    archive.act(user, "complete")
     write(archive, user, "This", reply_to_message=secret)
     [update] = BotApi(archive.node.url + PROGRAM_PATH, archive.desk.token).poll()
     assert "text" not in update["message"]["reply_to_message"]

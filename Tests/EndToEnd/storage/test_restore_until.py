@@ -29,12 +29,6 @@ def archive(new_cluster, tmp_path):
     return Archive(new_cluster, tmp_path / "backups", limits=limits)
 
 
-def act(archive, user, action, **body):
-    session = archive.desk.session_of(user)
-    archive.desk.browser("Ana").post(
-        f"/api/v1/sessions/{session['id']}/{action}", body or {"version": session["version"]})
-
-
 def customer_path(archive, user):
     return f"{archive.project}/customers/{user}"
 
@@ -61,16 +55,11 @@ def is_unsubscribed(archive, user):
     return archive.admin.get(f"{customer_path(archive, user)}/subscription")["isUnsubscribed"]
 
 
-def received(archive, user):
-    chat = archive.standin.chat(archive.desk.bot, user)
-    return [each["text"] for each in chat if each["from"] == "bot"]
-
-
 def queue_reply(archive, user):
     """Telegram asks the node to wait for half a minute."""
     archive.standin.post(f"/standin/bots/{archive.desk.bot}/faults", {
         "method": "sendMessage", "effect": "fail", "code": 429, "retry_after": 30})
-    act(archive, user, "reply", text="Once")
+    archive.act(user, "reply", text="Once")
     archive.until("the refusal", lambda: archive.standin.calls(archive.desk.bot))
 
 
@@ -78,19 +67,19 @@ def assert_not_sent_again(archive, user, state):
     session = archive.desk.session_of(user)["id"]
     history = archive.admin.get(f"/api/v1/sessions/{session}/history")
     assert f'"{state}"' in json.dumps(history)
-    act(archive, user, "reply", text="Next")
-    archive.until("the next reply", lambda: "Next" in received(archive, user))
-    assert received(archive, user) == ["Once", "Next"]
+    archive.act(user, "reply", text="Next")
+    archive.until("the next reply", lambda: "Next" in archive.received(user))
+    assert archive.received(user) == ["Once", "Next"]
 
 
 def test_a_retention_mistake_is_undone(archive):
     for _ in range(20):
-        act(archive, archive.customer(), "complete")
+        archive.served_customer()
     target = archive.moment()
     before = archive.desk.exported()
     archive.admin.put(archive.project, {"sessionRetentionSeconds": 7})
     archive.until("the sessions are deleted", lambda: not archive.desk.exported())
-    lost = [archive.desk.session_of(archive.customer())["id"] for _ in range(3)]
+    lost = [archive.desk.session_of(archive.served_customer())["id"] for _ in range(3)]
     archive.destroy()
     files = contents(archive.folder)
     output = archive.run(target)
@@ -115,11 +104,11 @@ def test_a_retention_mistake_is_undone(archive):
 @pytest.mark.parametrize("flags", [(), ("--undo-erasures",), ("--undo-unsubscribes",)])
 def test_later_erasures_unsubscribes_and_sends_are_carried_over(archive, flags):
     erased, stopped, returned, answered = (archive.customer(text) for text in ["Secret", *"abc"])
-    act(archive, erased, "complete")
+    archive.act(erased, "complete")
     archive.until("the eviction", lambda: metric(archive.node, "sessions_evicted"))
     queue_reply(archive, answered)
     target = archive.moment()
-    archive.until("the reply", lambda: received(archive, answered))
+    archive.until("the reply", lambda: archive.received(answered))
     unsubscribe(archive, erased)
     erase(archive, erased)
     erase(archive, archive.customer())
@@ -156,7 +145,7 @@ def test_repeated_requests_send_only_what_was_not_sent(archive):
     first = keyed(archive, notices, "Paid").json()
     assert keyed(archive, reply, "Answer").status == 201
     assert keyed(archive, f"{session}/remarks", "Undone").status < 300
-    archive.until("the messages", lambda: received(archive, user) == ["Paid", "Answer"])
+    archive.until("the messages", lambda: archive.received(user) == ["Paid", "Answer"])
     archive.flush()
     archive.restore(target)
     assert keyed(archive, notices, "Paid").json() == first
@@ -167,8 +156,8 @@ def test_repeated_requests_send_only_what_was_not_sent(archive):
     keyed(archive, f"{session}/remarks", "Undone")
     assert json.dumps(archive.admin.get(f"{session}/history")).count('"Undone"') == 1
     keyed(archive, notices, "Failed")
-    archive.until("the last notice", lambda: "Failed" in received(archive, user))
-    assert received(archive, user) == ["Paid", "Answer", "Failed"]
+    archive.until("the last notice", lambda: "Failed" in archive.received(user))
+    assert archive.received(user) == ["Paid", "Answer", "Failed"]
 
 
 def test_an_upgrade_to_a_supergroup_is_carried_over_and_the_restore_is_audited(archive):
@@ -228,7 +217,7 @@ def test_a_later_backup_tells_what_happened_in_a_gap(archive):
     queue_reply(archive, answered)
     target = archive.moment()
     kept = set(archive.segments())
-    archive.until("the reply", lambda: received(archive, answered))
+    archive.until("the reply", lambda: archive.received(answered))
     notices = f"{customer_path(archive, stopped)}/notices"
     assert keyed(archive, notices, "Paid").status == 201
     erase(archive, erased)
@@ -359,6 +348,7 @@ def test_the_messages_of_a_lost_handover_stay_hidden(archive, is_known):
     earlier.append(write(3, "secret"))
     archive.flush()
     archive.restore(target)
+    archive.act(user, "complete")
     for number, quoted in enumerate(earlier, 4):
         write(number, "This", reply_to_message=quoted)
     copies = [update["message"]["reply_to_message"] for update in program.poll()]
@@ -373,17 +363,17 @@ def test_a_session_that_is_completed_again_asks_for_no_second_rating(archive):
     archive.admin.put(archive.project, {"ratings": {"enabled": True}})
     asked, other = archive.customer(), archive.customer()
     for user in (asked, other):
-        act(archive, user, "reply", text="Done")
-    archive.until("the replies", lambda: received(archive, asked) and received(archive, other))
+        archive.act(user, "reply", text="Done")
+    archive.until("the replies", lambda: archive.received(asked) and archive.received(other))
     target = archive.moment()
-    act(archive, asked, "complete")
-    archive.until("the question", lambda: len(received(archive, asked)) == 2)
+    archive.act(asked, "complete")
+    archive.until("the question", lambda: len(archive.received(asked)) == 2)
     archive.restore(target)
     for user in (asked, other):
-        act(archive, user, "complete")
+        archive.act(user, "complete")
         archive.cluster.advance(2)
-    archive.until("the other question", lambda: len(received(archive, other)) == 2)
-    assert len(received(archive, asked)) == 2
+    archive.until("the other question", lambda: len(archive.received(other)) == 2)
+    assert len(archive.received(asked)) == 2
 
 
 def test_a_held_broadcast_skips_those_whom_it_reached(archive):
@@ -403,17 +393,17 @@ def test_a_held_broadcast_skips_those_whom_it_reached(archive):
     assert archive.admin.get(path)["problem"] == "backupRestored"
     users.append(archive.customer())
     send()
-    assert [received(archive, user) for user in users] == [["Sale"]] * 4
+    assert [archive.received(user) for user in users] == [["Sale"]] * 4
 
 
 def test_the_histories_before_and_after_a_restore_share_a_directory(archive):
     first, erased = archive.customer(), archive.customer()
     early = archive.moment()
-    abandoned = archive.customer()
+    abandoned = archive.served_customer()
     late = archive.moment()
     archive.restore(early)
     archive.until("the new history's backup", lambda: len(archive.backups()) == 2)
-    new = archive.customer()
+    new = archive.served_customer()
     erase(archive, erased)
     unsubscribe(archive, first)
     archive.restore("latest", "--rehearsal")
@@ -448,7 +438,7 @@ def test_repeated_restores_keep_every_history(new_cluster, tmp_path):
         assert not is_known(archive, erased) and not is_unsubscribed(archive, returned)
         archive.moment()
     output = archive.run(between)
-    assert "restored sessions: 3 " in output and "NOT" not in output
+    assert "restored sessions: 3 " in output and "NOT issued" not in output
     archive.backups()[1].unlink()
     output = archive.run(between)
     assert "EARLIER history" in output and "no usable backup" in output and "missing" not in output
@@ -461,9 +451,9 @@ def test_a_reply_is_sent_once_through_several_restores(archive):
     queue_reply(archive, user)
     target = archive.moment()
     restore_and_back_up(archive, target)
-    assert not received(archive, user)
+    assert not archive.received(user)
     assert "uncertain: 0 " in restore_and_back_up(archive, target)
-    archive.until("the reply", lambda: received(archive, user))
+    archive.until("the reply", lambda: archive.received(user))
     archive.moment()
     archive.restore(target)
     assert_not_sent_again(archive, user, "sent")
@@ -552,8 +542,8 @@ def test_the_key_and_level_are_those_of_the_target(new_cluster, tmp_path):
     write_secret(file, new)
     archive.run(early, code=os.EX_CONFIG)
     archive.restore("latest")
-    act(archive, user, "reply", text="With the new key")
-    archive.until("the reply", lambda: received(archive, user))
+    archive.act(user, "reply", text="With the new key")
+    archive.until("the reply", lambda: archive.received(user))
 
 
 def test_a_target_after_log_time_was_set_back(new_cluster, tmp_path):
@@ -566,7 +556,7 @@ def test_a_target_after_log_time_was_set_back(new_cluster, tmp_path):
         roundhouse("clock", "sync", "--config", archive.node.path)
         users.append(archive.customer())
     target = archive.moment()
-    users.append(archive.customer())
+    users.append(archive.served_customer())
     archive.restore(target)
     assert [is_known(archive, user) for user in users] == [True, True, False]
 
@@ -578,7 +568,7 @@ def test_bad_arguments_change_nothing(archive):
     for time in ("2026-11-21T10:00:00", "2026-11-21", "yesterday", "entry:x", "7"):
         assert "with its zone" in archive.run(time, code=os.EX_USAGE)
     assert "the oldest is of" in archive.run("2020-01-01T08:00+08:00", code=os.EX_IOERR)
-    assert "ends before the target" in archive.run("2100-01-01T00:00Z")
+    assert "target was NOT reached" in archive.run("2100-01-01T00:00Z")
     assert "cannot read" in archive.run("latest", archive.folder / "none", code=os.EX_NOINPUT)
     assert "--until" in roundhouse(
         "restore", archive.folder, "--config", archive.node.path, code=os.EX_IOERR).stderr

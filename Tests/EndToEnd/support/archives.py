@@ -78,6 +78,21 @@ class Archive:
         self.desk.write(user, text)
         return user
 
+    def served_customer(self) -> int:
+        """A customer whose session is completed, so that a restore does not bring them back."""
+        user = self.customer()
+        self.act(user, "complete")
+        return user
+
+    def act(self, user: int, action: str, **body: object) -> None:
+        session = self.desk.session_of(user)
+        self.desk.browser("Ana").post(
+            f"/api/v1/sessions/{session['id']}/{action}", body or {"version": session["version"]})
+
+    def received(self, user: int) -> list[str]:
+        chat = self.standin.chat(self.desk.bot, user)
+        return [each["text"] for each in chat if each["from"] == "bot"]
+
     def destroy(self) -> None:
         self.cluster.stop()
         for node in self.cluster.nodes:

@@ -274,7 +274,7 @@ extension RoutingState {
         draft.applied.write(.signIn, signIn.agent.rawValue, signIn.id, as: signIn.encoded())
     }
 
-    private mutating func removeSignIn(_ hash: Text) {
+    mutating func removeSignIn(_ hash: Text) {
         let signIn = signIns.removeValue(forKey: hash)!
         expiries.set(.signIn(signIn.agent, signIn.id), nil)
         draft.applied.write(.signIn, signIn.agent.rawValue, signIn.id, as: nil)

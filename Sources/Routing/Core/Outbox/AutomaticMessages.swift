@@ -10,7 +10,7 @@ extension RoutingState {
     /// Who is behind others in a drain that goes on will hardly wait; should they be left when it
     /// ends, or go to somebody who is not there, they are told then.
     mutating func greet(_ session: inout Session, isNew: Bool, _ decision: Decision) {
-        guard let book = records.books[session.project] else { return }
+        guard let book = records.books[session.project], !draft.isReissued else { return }
         var texts: [FormattedText] = []
         if isNew { texts += [.welcome, .privacyNotice].map { book.text($0, for: session) } }
         if decision.way == .behindQueue {
@@ -60,7 +60,7 @@ extension RoutingState {
 
     /// A customer wrote in an open session. After closing time they get the out-of-hours message.
     mutating func tellIfClosed(_ session: inout Session) {
-        guard level.has(.outOfHoursInOpenSessions),
+        guard level.has(.outOfHoursInOpenSessions), !draft.isReissued,
             openTimes(of: session.project)?.isOpen(at: now.time) == false,
             let book = records.books[session.project],
             !book.text(.outOfHours, for: session).text.isEmpty

@@ -57,7 +57,8 @@ extension RoutingState {
     }
 
     /// Applies a command that the lost history had accepted, offline and after `beginNewHistory`.
-    /// `applied` also gets the rows of the direct changes since the previous command.
+    /// `applied` also gets the rows of the direct changes since the previous command. A customer's
+    /// message goes to a person rather than the bot, and gets no automatic reply.
     package mutating func reissue(
         _ command: Command, at index: Int64, time: LogTime, into applied: inout Applied
     ) -> Outcome {
@@ -88,6 +89,29 @@ extension RoutingState {
             forgetUntold(&session)
             store(session)
         }
+    }
+
+    /// Ends a sign-in that the lost history has ended. Its push devices end separately.
+    package mutating func endAgain(signIn id: Int64, of agent: AgentID) {
+        for signIn in signIns(of: agent) where signIn.id == id {
+            removeSignIn(Text(signIn.tokenHash))
+        }
+    }
+
+    /// Gives an account the restriction that came with its password in the lost history.
+    package mutating func setTokenManaged(_ isTokenManaged: Bool, _ id: AgentID) {
+        guard let desk = deskSlots[id], level.has(.tokenManagedAccounts) else { return }
+        desks[desk].account.isTokenManaged = isTokenManaged
+        draft.desks.note(desk)
+    }
+
+    /// Gives an account the second factor that it had in the lost history, or (nil) none.
+    package mutating func replaceTwoFactor(
+        of id: AgentID, with factor: TwoFactor?, sealedSecret: [UInt8]
+    ) {
+        guard var factor else { return deleteTwoFactor(of: id) }
+        factor.sealedSecret = sealedSecret
+        store(factor, of: id)
     }
 
     /// A version from the lost history must not pass a later compare-and-set. The other versions

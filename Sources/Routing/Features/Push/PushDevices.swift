@@ -90,6 +90,11 @@ extension RoutingState {
         }
     }
 
+    /// Ends a device that a lost history has ended.
+    package mutating func endAgain(device id: PushDeviceID) {
+        if features.push.devices[id] != nil { endPushDevice(id) }
+    }
+
     /// Deletes a device with its waiting notifications.
     mutating func endPushDevice(_ id: PushDeviceID) {
         let agent = features.push.devices.removeValue(forKey: id)!.agent

@@ -143,7 +143,7 @@ public struct HookDelivery: Hashable, Sendable {
         case customer(CustomerEvent)
 
         /// The session that the event is about.
-        var session: SessionID? {
+        package var session: SessionID? {
             switch self {
             case .assigned(let id, _, _), .completed(let id, _, _), .overdue(let id, _, _): id
             case .conversation(let event): event.session
@@ -200,7 +200,7 @@ public struct HookDelivery: Hashable, Sendable {
     public let what: What
 
     /// How many deliveries one entry may make.
-    static let perEntry: Int64 = 65_536
+    package static let perEntry: Int64 = 65_536
 }
 
 /// What became of a try to deliver.

@@ -86,6 +86,11 @@ extension RoutingState {
         return true
     }
 
+    /// Drops a delivery whose news a lost history has delivered.
+    package mutating func dropDelivery(_ sequence: Int64, of id: HookID) {
+        _ = take(sequence, from: id)
+    }
+
     /// What became of tries. The same report again, or one about what is gone, changes nothing.
     mutating func finish(_ reports: [HookReport]) -> Outcome {
         var counted: Int64 = 0

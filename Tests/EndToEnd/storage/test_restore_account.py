@@ -1,0 +1,210 @@
+"""`restore --until`: the account of what it undoes, unanswered requests, and its verdict."""
+
+import contextlib
+import json
+import shutil
+import stat
+
+import pytest
+from archives import Archive, metric
+from connected_chats import client_group, new_person
+from driver import menus, outcomes
+from driver.bot_api import PROGRAM_PATH, BotApi
+from driver.waiting import wait_until
+from hook_receiver import Receiver
+from node_control import start_nodes
+from setup_folders import roundhouse
+
+
+@pytest.fixture
+def archive(new_cluster, tmp_path):
+    return Archive(new_cluster, tmp_path / "backups", limits={"evictionSeconds": 1},
+                   hooks={"allowPrivate": True})
+
+
+def account(archive):
+    return json.loads((archive.node.data / "undone.json").read_text())
+
+
+def verdict(output):
+    return output.split("Verdict: ")[1]
+
+
+def inbound(archive, user):
+    history = archive.admin.history(archive.desk.session_of(user)["id"])
+    return [item["text"] for item in history
+            if (item["kind"], item["from"]) == ("message", "customer")]
+
+
+def answer(archive, user, text):
+    archive.act(user, "reply", text=text)
+    archive.until("the reply", lambda: text in archive.received(user))
+
+
+def test_the_account_lists_messages_sales_and_changes_but_no_erased_customer(archive):
+    admin, desk = archive.admin, archive.desk
+    outcomes.enable(admin, desk.id)
+    group = client_group(desk)
+    target = archive.moment()
+    buyer, erased = archive.customer("Price?\x1b[2J"), archive.customer("Secret one")
+    answer(archive, buyer, "999")
+    outcomes.record(admin, desk.id, buyer, amount="999", currency="USD", transactionId="order-1")
+    outcomes.record(admin, desk.id, erased, amount="5", currency="USD", transactionId="Secret two")
+    group.write(erased, "Secret three")
+    group.write(new_person(desk), "Invoice?")
+    for number in range(20):
+        admin.put(archive.project, {"name": f"Name {number}"})
+    admin.send("DELETE", f"{archive.project}/customers/{erased}")
+
+    archive.destroy()
+    file = archive.node.data / "undone.json"
+    assert f"lists all it undoes in {file}" in verdict(archive.run(target)) and not file.exists()
+    said = verdict(archive.restore(target))
+    assert said.startswith("the target was reached") and str(file) in said
+    assert "2 customers, 1 outcome such as sales, and 21 audited changes" in said
+    assert stat.S_IMODE(file.stat().st_mode) == 0o600
+    assert "Secret" not in file.read_text() and str(erased) not in file.read_text()
+    undone = account(archive)
+    [sale], customer = undone["outcomes"], undone["customers"][0]
+    assert (sale["user"], sale["amount"], sale["currency"], sale["transactionId"]) == (
+        str(buyer), "999.00", "USD", "order-1")
+    assert [(each["from"], each["text"]) for each in customer["messages"]] == [
+        ("customer", "Price?\x1b[2J"), ("agent", "999")]
+    assert [each["changes"][0]["after"] for each in undone["changes"][:20]] == [
+        f"Name {number}" for number in range(20)]
+    history = json.dumps(admin.history(group.session()["id"]))
+    assert "Invoice?" in history and "Secret" not in history
+
+
+def test_only_unanswered_requests_reach_the_agents_and_nobody_is_greeted_twice(archive):
+    desk = archive.desk
+    archive.admin.put(f"{archive.project}/desk", {"welcome": "Welcome"})
+    returning = archive.served_customer()
+    archive.until("the eviction", lambda: metric(archive.node, "sessions_evicted"))
+    target = archive.moment()
+    new, answered, followed_up, unsent = (archive.customer("First") for _ in range(4))
+    closed = archive.served_customer()
+    desk.write(new, "Second")
+    desk.write(returning, "Again")
+    answer(archive, answered, "Done")
+    answer(archive, followed_up, "Done")
+    desk.write(followed_up, "One more thing")
+    archive.until("the welcomes", lambda: archive.received(unsent) and archive.received(new))
+    archive.standin.post(f"/standin/bots/{desk.bot}/faults", {
+        "method": "sendMessage", "effect": "fail", "code": 429, "retry_after": 600})
+    archive.act(unsent, "reply", text="Never sent")
+    archive.act(unsent, "complete")
+
+    assert "Carried over: 4 unanswered requests" in verdict(archive.restore(target))
+    assert [inbound(archive, user) for user in (new, followed_up, unsent)] == [
+        ["First", "Second"], ["One more thing"], ["First"]]
+    assert inbound(archive, returning)[-1] == "Again"
+    for user in (new, followed_up, unsent, returning):
+        assert desk.session_of(user)["state"] == "assigned"
+    assert not desk.session_of(answered) and not desk.session_of(closed)
+    answer(archive, new, "Hello")
+    assert archive.received(new) == ["Welcome", "Hello"]
+    waiting = [each["user"] for each in account(archive)["customers"] if each["isUnanswered"]]
+    assert sorted(waiting) == sorted(map(str, (returning, new, followed_up, unsent)))
+
+
+def test_a_request_passes_the_menu_and_survives_a_mistaken_deletion(archive):
+    menus.publish(archive.admin, archive.desk.id, {"start": "main", "steps": [
+        menus.buttons("main", "Choose", ("Hours", "hours")), menus.end("hours", "9 to 5")]})
+    in_menu = archive.customer("/start")
+    target = archive.moment()
+    new, browsing = archive.customer("My parcel is lost"), archive.customer("/start")
+    archive.desk.write(in_menu, "A person, please")
+    archive.until("the menus", lambda: all(map(archive.received, (in_menu, new, browsing))))
+    archive.admin.post(f"{archive.project}/archive", {"confirm": True})
+    archive.admin.send("DELETE", f"{archive.project}?confirm=true")
+    archive.restore(target)
+    for user in (in_menu, new):
+        assert archive.desk.session_of(user)["state"] == "assigned"
+        answer(archive, user, "Here")
+        assert archive.received(user) == ["Choose", "Here"]
+    assert not archive.desk.session_of(browsing)
+
+
+def test_a_program_keeps_what_it_answered(archive):
+    archive.admin.put(archive.project, {"botProgram": {"enabled": True}})
+    program = BotApi(archive.node.url + PROGRAM_PATH, archive.desk.token)
+    target = archive.moment()
+    served, passed_on, ignored = (archive.customer("Help") for _ in range(3))
+    for user in (served, passed_on):
+        program.call("sendMessage", chat_id=user, text="Try again")
+    program.call("requestAgent", chat_id=passed_on)
+    archive.restore(target)
+    assert [inbound(archive, user) for user in (passed_on, ignored)] == [["Help"], ["Help"]]
+    assert {each["user"] for each in archive.desk.exported()} == {str(passed_on), str(ignored)}
+
+
+def test_a_timers_event_is_not_delivered_twice(archive):
+    with contextlib.closing(Receiver()) as hook:
+        archive.admin.put(archive.project, {"autoCompleteSeconds": 20, "replyTargetSeconds": 10})
+        archive.admin.post(f"{archive.project}/hooks", {
+            "url": hook.url, "events": ["session.overdue", "session.completed"]})
+        answered = archive.customer()
+        answer(archive, answered, "Done")
+        waiting = archive.customer()
+        target = archive.moment()
+        archive.until("the timers", lambda: len(hook.taken()) == 2)
+        wait_until("the reports", lambda: not metric(archive.node, "hook_deliveries_waiting"))
+        archive.restore(target)
+        assert archive.desk.session_of(answered)["state"] == "completed"
+        archive.act(waiting, "complete")
+        archive.until("the next event", lambda: len(hook.taken()) > 2)
+        assert hook.events() == ["session.overdue", "session.completed", "session.completed"]
+        assert archive.desk.session_of(waiting)["id"] in hook.taken()[-1].body.decode()
+
+
+def test_a_second_attempt_on_a_copy_reads_the_nodes_own_archive(archive, tmp_path):
+    erased = archive.customer()
+    archive.destroy()
+    fetched = tmp_path / "fetched"
+    shutil.move(archive.folder, fetched)
+
+    def restore():
+        done = roundhouse("restore", fetched, "--until", "latest", "--config", archive.node.path,
+                          "--force-new-cluster", **archive.node.environment)
+        start_nodes(archive.cluster)
+        return verdict(done.stdout)
+
+    assert "add another node's directory" in restore()
+    archive.until("its backup", archive.backups)
+    later = archive.served_customer()
+    archive.admin.send("DELETE", f"{archive.project}/customers/{erased}")
+    archive.destroy()
+    said = restore()
+    assert said.startswith("the target was reached") and f"add {archive.folder} to" in said
+    for user in (erased, later):
+        assert archive.admin.attempt("GET", f"{archive.project}/customers/{user}").status == 404
+
+
+def test_the_verdict_says_when_a_directory_ends_before_the_target(archive, tmp_path):
+    archive.customer()
+    archive.flush()
+    stale = shutil.copytree(archive.folder, tmp_path / "stale")
+    archive.customer()
+    target, index = archive.moment(), archive.flush()
+    archive.customer()
+    archive.destroy()
+    assert verdict(archive.run(f"entry:{index}")).startswith("the target was reached")
+    for until in (target, f"entry:{index}"):
+        lines = roundhouse(
+            "restore", stale, "--until", until, "--config", archive.node.path, code=75,
+            **archive.node.environment).stdout.split("\nVerdict: ")[1].splitlines()
+        assert lines[0].startswith("the target was NOT reached") and len(lines) < 10
+        assert str(archive.folder) in lines[1] and "1 session." in lines[2]
+
+
+def test_status_says_how_far_back_a_restore_reaches(new_cluster, tmp_path):
+    archive = Archive(new_cluster, tmp_path, backup={"keep": 2, "intervalMinutes": 1})
+    [first] = archive.backups()
+    archive.until("the first backup expires", lambda: not first.exists(), within=300)
+    oldest = json.loads(roundhouse("backup", "verify", archive.backups()[0], "--json").stdout)
+    archive.until(
+        "the survey", lambda: archive.node.status()["restorableSince"] == oldest["logTime"])
+    said = roundhouse("status", "--config", archive.node.path).stderr
+    assert f"any minute since {oldest['logTime']}" in said
+    assert "restores through" in archive.run(oldest["logTime"])
