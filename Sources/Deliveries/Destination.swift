@@ -123,7 +123,11 @@ package struct OutgoingRequest {
 /// A request was not built.
 package struct RequestFailure: Error {
     let result: AttemptResult
+    /// Whether the cause is in this node, and is likely to pass.
+    package private(set) var isTemporary = false
 
+    /// The attempt has failed for a cause that is likely to pass.
+    package init(temporary reason: Text) { (result, isTemporary) = (.failed(reason: reason), true) }
     /// The attempt has failed.
     package init(_ reason: Text) { result = .failed(reason: reason) }
     /// The delivery must not be sent, which is no failure.

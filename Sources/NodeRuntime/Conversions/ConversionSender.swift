@@ -18,6 +18,8 @@ struct ConversionSender: Destination {
         static let clickPause: Duration = .milliseconds(250)
         /// Spools deliver nothing without a leader, so a new leader waits this long for old clicks.
         static let spoolGrace: Duration = .seconds(600)
+        /// A failure counts when it is committed, which is at most this many milliseconds later.
+        static let commitMilliseconds: Int64 = 60_000
     }
 
     /// The result of reading a conversion's rows.
@@ -64,7 +66,21 @@ struct ConversionSender: Destination {
     }
 
     func prepare(_ key: DeliveryKey, sequence: Int64, completion: @escaping Prepared) {
-        prepare(key, sequence, reads: Limits.clickReads, completion)
+        prepare(key, sequence, since: node.loop.now, completion)
+    }
+
+    /// A failure of the leader itself, before any request, must not be a conversion's last attempt.
+    /// Such an attempt starts again for up to `spoolGrace`.
+    private func prepare(
+        _ key: DeliveryKey, _ sequence: Int64, since start: Int64, _ completion: @escaping Prepared
+    ) {
+        prepare(key, sequence, reads: Limits.clickReads) { result in
+            guard case .failure(let failure) = result, failure.isTemporary,
+                isLastAttempt(key, sequence),
+                .nanoseconds(node.loop.now - start) < Limits.spoolGrace
+            else { return completion(result) }
+            node.after(Limits.clickPause) { prepare(key, sequence, since: start, completion) }
+        }
     }
 
     /// `others` are the other customers with the click ID, once they were looked for. `flushed` are
@@ -87,7 +103,8 @@ struct ConversionSender: Destination {
             guard !node.isStopping else { return }
             do throws(RequestFailure) {
                 guard case .success(let rows) = stored else {
-                    throw RequestFailure("the leader could not read the click from state.db")
+                    throw RequestFailure(
+                        temporary: "the leader could not read the click from state.db")
                 }
                 // A missing click can end a conversion, so it must not merely be unwritten.
                 let arrived = Set(rows.flatMap(\.missing)).filter {
@@ -107,7 +124,9 @@ struct ConversionSender: Destination {
                     return id.findOthers(on: node) { found in
                         guard let found else {
                             return completion(
-                                .failure(RequestFailure("the leader's report index is not ready")))
+                                .failure(
+                                    RequestFailure(
+                                        temporary: "the leader's report index is not ready")))
                         }
                         prepare(key, sequence, reads: reads, others: found, completion)
                     }
@@ -121,7 +140,9 @@ struct ConversionSender: Destination {
             }
             node.after(Limits.clickPause) { prepare(key, sequence, reads: reads - 1, completion) }
         }
-        if !started { completion(.failure(RequestFailure("the leader's query queue is full"))) }
+        if !started {
+            completion(.failure(RequestFailure(temporary: "the leader's query queue is full")))
+        }
     }
 
     /// Whether this leader would give up on the conversion after a failure, as after a long outage.
@@ -129,7 +150,8 @@ struct ConversionSender: Destination {
         guard node.officeEpoch != nil, let queuedAt = conversion(key, sequence)?.at else {
             return false
         }
-        return Hook.retryPolicy.hasExpired(queuedAt: queuedAt, now: node.logTime)
+        let committedBy = node.logTime.adding(milliseconds: Limits.commitMilliseconds)
+        return Hook.retryPolicy.hasExpired(queuedAt: queuedAt, now: committedBy)
     }
 
     /// Runs `next` once state.db has the rows of all applied entries.
@@ -138,7 +160,8 @@ struct ConversionSender: Destination {
         node.stores.awaitState(through: applied, on: node.loop) { _ in
             guard !node.isStopping else { return }
             guard node.stores.state.writtenIndex >= applied else {
-                return completion(.failure(RequestFailure("the leader could not write state.db")))
+                return completion(
+                    .failure(RequestFailure(temporary: "the leader could not write state.db")))
             }
             next()
         }

@@ -13,6 +13,7 @@ from driver.waiting import wait_until
 from node_control import restart
 from setup_folders import roundhouse
 from test_conversions import USER_AGENT, Shop
+from test_tracker_totals import NET
 
 DAY = 86_400
 
@@ -128,3 +129,51 @@ def test_a_lost_click_is_awaited_for_ten_minutes(new_cluster, standin, platform,
     assert shop.admin.get(network)["waiting"] == 1
     node.shim.skip(600)
     assert ends(shop, network) == ["noClick"]
+
+
+def test_no_failure_is_reported_that_would_expire_before_its_commit(new_cluster, standin, platform):
+    cluster = new_cluster(nodes=3, telegram=standin.url, changes=platform.settings)
+    shop = Shop(cluster, standin, platform)
+    network = shop.add(shop.postback())
+    cluster.settle()
+    cluster[1].kill()
+    cluster[2].kill()
+    token = click(shop, cluster[3], "only")
+    wait_until("the click is spooled", lambda: cluster[3].status()["spooledClicks"] == 1)
+    cluster[3].kill()
+    restart(cluster, 1, 2)
+    buy(shop, new_user(), token)
+
+    def failures():
+        return len(shop.admin.get(f"{network}/deliveries")["items"])
+
+    cluster.advance_until("the first failure", failures)
+    cluster.kill()
+    for node in cluster.nodes:
+        node.shim.set_clock(DAY - 45)
+    restart(cluster, 1, 2)
+    shop.admin.sign_in("admin", cluster.admin_password)
+    cluster.advance(10)
+    assert failures() == 1
+    restart(cluster, 3)
+    assert ends(shop, network) == ["delivered"]
+
+
+def test_the_leaders_own_error_is_not_a_conversions_last_attempt(new_cluster, standin, platform):
+    cluster = new_cluster(nodes=1, telegram=standin.url, changes=platform.settings)
+    shop, index = Shop(cluster, standin, platform), cluster[1].data / "reports.db"
+    network = shop.add(shop.postback(NET))
+    platform.answer = lambda target: (503, {})
+    shop.sell(shop.visit(subid="one")[0])
+    wait_until("the first attempt", lambda: platform.calls)
+    cluster.kill()
+    platform.answer = lambda target: (200, {})
+    for file in cluster[1].data.glob("reports.db*"):
+        file.unlink()
+    index.mkdir()
+    come_back_after_two_days(shop, 1)
+    cluster.advance(45)
+    assert shop.admin.get(network)["waiting"] == 1
+    index.rmdir()
+    cluster.advance_until("the conversion", lambda: not shop.admin.get(network)["waiting"])
+    assert ends(shop, network) == ["delivered"]
