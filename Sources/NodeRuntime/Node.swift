@@ -440,6 +440,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
 
     private func tookRole(_ change: Raft.RoleChange) {
         if change.leader != nil { metrics.sawLeader(in: change.term) }
+        if role.role == .leader, change.role != .leader { logStepDown() }
         log.info(
             "role changed",
             [

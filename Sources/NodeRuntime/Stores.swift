@@ -119,7 +119,7 @@ package final class Stores: Sendable {
         reports = ReportStore(path: found.directory.reportsPath, identity: found.identity)
         reportIndexer = ReportIndexer(
             store: reports, reader: reported, applied: found.state.applied.index.rawValue,
-            saturation: saturation, onBuild: { relay.buildsReports(isFinished: $0) },
+            saturation: saturation, onBuild: { relay.buildsReports($0) },
             onFailure: { error in relay.reportsFailed(error) })
         var limits = StateWriter.Limits()
         limits.maxPendingRows = settings.stateRows
@@ -205,9 +205,12 @@ final class StorageRelay: @unchecked Sendable {  // `node` is touched on the loo
     /// search.db can't be read or written; it is tried again, or made anew.
     func searchFailed(_ error: StorageError) { indexingFailed("search index error", error) }
     /// Reports are incomplete between these two lines of the log.
-    func buildsReports(isFinished: Bool) {
+    func buildsReports(_ build: ReportIndexer.Build) {
         loop.post {
-            self.node?.log.info(isFinished ? "report index built" : "building report index")
+            guard let log = self.node?.log else { return }
+            guard case .begun(let error) = build else { return log.info("report index built") }
+            let reason = error?.description ?? "reports.db is new or incomplete"
+            log.info("building report index", ["reason": .text(reason)])
         }
     }
     /// Indexing for reports failed and will be retried.

@@ -114,7 +114,7 @@ extension Raft {
         hasReportedPending = true
         directoryEvents.append(reason)
         directoriesChanged()
-        follow(term: term, leader: role == .leader ? nil : leader)
+        follow(term: term, leader: role == .leader ? nil : leader, because: .outdatedDirectory)
     }
 
     /// Holds messages back until the changed record is durable, so that their frames carry it.

@@ -201,8 +201,10 @@ extension Raft {
         }
     }
 
-    /// Becomes a follower, in a later term or in this one.
-    mutating func follow(term newTerm: Term, leader newLeader: NodeID?) {
+    /// Becomes a follower, in a later term or in this one. `cause` matters only for a leader.
+    mutating func follow(
+        term newTerm: Term, leader newLeader: NodeID?, because cause: StepDown? = nil
+    ) {
         precondition(newTerm >= term)
         if newTerm > term {
             term = newTerm
@@ -216,7 +218,10 @@ extension Raft {
             leaderHeard = nil
         }
         let wasLeader = role == .leader
-        if wasLeader { leaveOffice() }
+        if wasLeader {
+            lastStepDown = cause ?? transfer.map { .transfer(to: $0.target) } ?? .laterTerm
+            leaveOffice()
+        }
         if role != .follower { resetElectionDeadline() }
         role = .follower
         // In office it went on although its removal was committed.

@@ -63,7 +63,7 @@ extension Raft {
         guard now >= heartbeatDeadline else { return }
         if isStalled {
             // A leader that can't write slows everybody down: let another try.
-            follow(term: term, leader: nil)
+            follow(term: term, leader: nil, because: .stalledWrite)
             return
         }
         heartbeatDeadline = now.advanced(by: limits.heartbeatInterval)
@@ -72,7 +72,7 @@ extension Raft {
         if !wasPaused, let heard = quorumHeard,
             now >= heard.advanced(by: electionTimeout)
         {
-            follow(term: term, leader: nil)
+            follow(term: term, leader: nil, because: .noQuorum)
             return
         }
         dropLeavers()

@@ -64,7 +64,7 @@ extension Raft {
     /// A member that knows told us that we are none any more.
     public mutating func removalTold() {
         isRemoved = true
-        if role != .follower { follow(term: term, leader: nil) }
+        if role != .follower { follow(term: term, leader: nil, because: .removed) }
     }
 
     // MARK: At the leader
@@ -148,7 +148,7 @@ extension Raft {
         if let best = able.max(by: { ($0.match, $1.peer) < ($1.match, $0.peer) }) {
             send(.timeoutNow, to: best.peer)
         }
-        follow(term: term, leader: nil)
+        follow(term: term, leader: nil, because: .removed)
     }
 
     func hasLivingMajority(_ next: Configuration) -> Bool {

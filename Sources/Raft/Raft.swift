@@ -80,6 +80,8 @@ public struct Raft: Sendable {
     var newReads: [UInt64] = []
     var confirmingReads: [ConfirmingReads] = []
     var transfer: Transfer?
+    /// Why this node last ceased to lead. No decision depends on it.
+    public internal(set) var lastStepDown: StepDown?
     /// When the first follower that is spared must be sent what waits for it.
     var spareDeadline: Instant?
     /// The interval in which the log's growth is being measured, and the last index at its start.

@@ -19,6 +19,7 @@ final class DerivedFile<Connection: DerivedConnection>: Sendable {
     private let identity: StoreIdentity
     private let options: StoreOptions
     private let connection = Mutex<Connection?>(nil)
+    private let discarded = Mutex<StorageError?>(nil)
 
     init(path: String, identity: StoreIdentity, options: StoreOptions) {
         self.path = path
@@ -38,7 +39,7 @@ final class DerivedFile<Connection: DerivedConnection>: Sendable {
                 if connection == nil { connection = try opened() }
                 return .success(try body(&connection!))
             } catch {
-                if error.kind.speaksAgainstFile { forget(&connection) }
+                if isAgainstFile(error) { forget(&connection) }
                 return .failure(error)
             }
         }
@@ -69,6 +70,15 @@ final class DerivedFile<Connection: DerivedConnection>: Sendable {
     /// Deletes the file, to be made anew.
     func forget() { connection.withLock { forget(&$0) } }
 
+    /// The error for which the file was last deleted, once; nil if there was none.
+    func takeDiscardReason() -> StorageError? { discarded.withLock { $0.take() } }
+
+    private func isAgainstFile(_ error: StorageError) -> Bool {
+        guard error.kind.speaksAgainstFile else { return false }
+        discarded.withLock { $0 = error }
+        return true
+    }
+
     private func forget(_ connection: inout Connection?) {
         connection?.database.close()
         connection = nil
@@ -79,7 +89,7 @@ final class DerivedFile<Connection: DerivedConnection>: Sendable {
         do throws(StorageError) {
             return try Connection.open(path, identity: identity, options: options)
         } catch {
-            guard error.kind.speaksAgainstFile else { throw error }
+            guard isAgainstFile(error) else { throw error }
             removeFile(path)
             return try Connection.open(path, identity: identity, options: options)
         }
@@ -93,7 +103,7 @@ extension DerivedFile: Reclaimable {
             do throws(StorageError) {
                 try body(database)
             } catch {
-                if error.kind.speaksAgainstFile { forget(&connection) }
+                if isAgainstFile(error) { forget(&connection) }
                 throw error
             }
         }

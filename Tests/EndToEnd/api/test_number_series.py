@@ -95,6 +95,8 @@ def test_statistics_survive_a_crash_and_a_lost_or_corrupt_file(new_cluster):
         node.wait_ready()
     found = totals(desk, node)
     assert (found["opened"], found["completed"], found["handedOn"]) == (6, 1, 1)
+    reasons = [line for line in node.log.read_text().splitlines() if "building report" in line]
+    assert "is new or incomplete" in reasons[-2] and "not a database" in reasons[-1]
 
 
 def test_an_index_that_is_behind_is_never_passed_off_as_whole(new_cluster):

@@ -14,6 +14,13 @@ public final class ReportIndexer: Sendable {
         public init() {}
     }
 
+    /// The beginning or the end of a build of the file.
+    public enum Build: Sendable {
+        /// With the error for which the earlier file was deleted; nil if there was no such file.
+        case begun(discarded: StorageError?)
+        case finished
+    }
+
     private let changes: ChangedRows
     private let reader: StateReader
     private let waiters = ReportWaiters()
@@ -27,7 +34,7 @@ public final class ReportIndexer: Sendable {
     public init(
         store: ReportStore, reader: StateReader, applied: UInt64, limits: Limits = Limits(),
         saturation: Saturation = Saturation(),
-        onBuild: @escaping @Sendable (_ isFinished: Bool) -> Void = { _ in },
+        onBuild: @escaping @Sendable (Build) -> Void = { _ in },
         onFailure: @escaping @Sendable (StorageError) -> Void
     ) {
         changes = ChangedRows(after: applied, limit: limits.changedRows)
@@ -98,12 +105,13 @@ private final class ReportPause: Sendable {
 /// Announces the beginning and the end of a build once each.
 private final class ReportBuild: Sendable {
     private let isRunning = Atomic(false)
-    private let announce: @Sendable (_ isFinished: Bool) -> Void
+    private let announce: @Sendable (ReportIndexer.Build) -> Void
 
-    init(_ announce: @escaping @Sendable (Bool) -> Void) { self.announce = announce }
+    init(_ announce: @escaping @Sendable (ReportIndexer.Build) -> Void) { self.announce = announce }
 
-    func note(isRunning new: Bool) {
-        if isRunning.exchange(new, ordering: .relaxed) != new { announce(!new) }
+    func note(isRunning new: Bool, in store: ReportStore) {
+        guard isRunning.exchange(new, ordering: .relaxed) != new else { return }
+        announce(new ? .begun(discarded: store.file.takeDiscardReason()) : .finished)
     }
 }
 
@@ -154,10 +162,10 @@ private struct ReportWork: Following {
         do throws(StorageError) {
             let reached = try store.step(changes, reader, rows: batchRows)
             guard let reached else {
-                if try store.isBuilding() { build.note(isRunning: true) }
+                if try store.isBuilding() { build.note(isRunning: true, in: store) }
                 return nil
             }
-            build.note(isRunning: false)
+            build.note(isRunning: false, in: store)
             progress.index = reached
             waiters.release(through: reached)
             let wanted = pause.emptyAfter.load(ordering: .relaxed)
