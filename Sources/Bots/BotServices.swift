@@ -69,7 +69,7 @@ package final class BotServices {
 
     /// Fills in what the peers need for webhook failover and for choosing a leader.
     package func describe(in status: inout SharedStatus) {
-        status.botReach = reach.latest
+        (status.botReach, status.isBotReachBrief) = (reach.latest, reach.isBrief)
         status.isRefusingUpdates = frontDoor.refusals.isRefusing
         status.certificateDigest = webhookCertificates.ownDigest
     }

@@ -65,6 +65,8 @@ package struct SharedStatus {
     package var keys: [[UInt8]] = []
     package var isDraining = false
     package var botReach = BotReach.unknown
+    /// Whether `botReach` rests on successes that have not lasted yet.
+    package var isBotReachBrief = false
     /// See `RefusalWatch.isRefusing`.
     package var isRefusingUpdates = false
     /// See `WebhookCertificates.ownDigest`.
@@ -120,6 +122,7 @@ extension SharedStatus {
         if let newest = backup.newest { writer.zigzag(newest) }
         writer.bool(copiesOffSite)
         writer.zigzag(offSiteSeenAt)
+        writer.bool(isBotReachBrief)
         return writer.bytes
     }
 
@@ -157,6 +160,7 @@ extension SharedStatus {
             }
             if !reader.isAtEnd {
                 (copiesOffSite, offSiteSeenAt) = (try reader.bool(), try reader.zigzag())
+                isBotReachBrief = try reader.bool()
             }
         } catch {
             return nil

@@ -20,12 +20,16 @@ struct ReachJudge {
 
     /// These peers reach the Bot API now, while this node does not. A peer whose probe is `late`
     /// upholds a verdict but starts none, because its route may be slow or may have failed.
-    mutating func observe(reaching: [NodeID], late: [NodeID] = [], now: Int64) {
+    /// Nor does one of `reaching` start a verdict while its successes are `brief`: a success shows
+    /// for several seconds after the route has failed again.
+    mutating func observe(reaching: [NodeID], late: [NodeID] = [], brief: [NodeID] = [], now: Int64)
+    {
         reachingSince = reachingSince.filter { reaching.contains($0.key) || late.contains($0.key) }
         for peer in reaching { reachingSince[peer] = reachingSince[peer] ?? now }
         guard let firstFailure, firstFailure + Self.afterFailure <= now else { return }
         isCutOff = reachingSince.contains { peer, since in
-            since + Self.afterSuccess <= lastUnanswered && (isCutOff || reaching.contains(peer))
+            since + Self.afterSuccess <= lastUnanswered
+                && (isCutOff || (reaching.contains(peer) && !brief.contains(peer)))
         }
     }
 

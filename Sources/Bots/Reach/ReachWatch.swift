@@ -22,6 +22,8 @@ package final class ReachWatch: Job {
         static let memory: Int64 = 30_000_000_000
         /// From the start of one probe to the start of the next, in nanoseconds.
         static let probeInterval: Int64 = 2_000_000_000
+        /// Successes are brief until they span this many nanoseconds, which takes four probes.
+        static let lasting: Int64 = 5_000_000_000
     }
 
     private unowned let node: any BotContext
@@ -32,6 +34,8 @@ package final class ReachWatch: Job {
     private var prober: ServiceClient?
     private var probedAt = Int64.min
     private var succeededAt = Int64.min
+    /// The first of the successes since the last failure or pause.
+    private var succeedsSince: Int64?
     private var hasLoggedFailure = false
 
     init(node: any BotContext) { self.node = node }
@@ -44,6 +48,9 @@ package final class ReachWatch: Job {
     package var hasReachedRecently: Bool {
         latest != .unknown && node.loop.now < succeededAt + Limits.memory
     }
+
+    /// Whether the successes in a row have not lasted yet.
+    var isBrief: Bool { succeedsSince.map { succeededAt < $0 + Limits.lasting } ?? true }
 
     /// Looks periodically until the node stops.
     package func start() { node.every(Limits.look) { [self] in look() } }
@@ -62,12 +69,14 @@ package final class ReachWatch: Job {
         }
         judge.observe(
             reaching: successors.filter { $0.status.botReach == .reachable }.map(\.id),
-            late: successors.filter { $0.status.botReach == .late }.map(\.id), now: node.loop.now)
+            late: successors.filter { $0.status.botReach == .late }.map(\.id),
+            brief: successors.filter(\.status.isBotReachBrief).map(\.id), now: node.loop.now)
         if latest.isDoubtful || node.delivery.client.activity.isSuspect
             || peers.contains(where: \.status.botReach.isDoubtful)
         {
             probe()
         } else {
+            succeedsSince = nil
             set(.unknown)
         }
     }
@@ -101,8 +110,12 @@ package final class ReachWatch: Job {
         hasLoggedFailure = failure != nil
         if failure == nil {
             judge = ReachJudge()
+            let wasBrief = isBrief
             succeededAt = node.loop.now
+            succeedsSince = succeedsSince ?? succeededAt
+            if wasBrief, !isBrief { node.shareStatusNow() }
         } else {
+            succeedsSince = nil
             let now = node.loop.now
             let timedOut = .nanoseconds(now - began) >= Limits.probe
             judge.probeFailed(began: began, timedOut: timedOut, now: now)

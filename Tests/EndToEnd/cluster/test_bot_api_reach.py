@@ -167,6 +167,25 @@ def test_an_expired_leader_waits_for_the_first_probe_of_a_restarted_peer(
         assert leader.is_ready() and leader.status()["term"] == term
 
 
+def test_a_peers_brief_success_in_a_general_outage_changes_nothing(routed):
+    bot, routes = routed
+    cluster, leader = bot.cluster, bot.cluster.wait_leader()
+    peer = routes[next(node for node in cluster.nodes if node is not leader)]
+    for route in routes.values():
+        route.fail()
+    bot.write(3)
+    cluster.advance(15)
+    for _ in range(3):
+        peer.fault = None
+        cluster.advance(4.5)
+        # Its packets are now dropped, so its last success shows until the next probe is overdue.
+        peer.budget = 0
+        cluster.advance(15)
+        peer.fail()
+        peer.budget = routes[leader].budget
+    assert "the node is not ready" not in leader.log.read_text()
+
+
 def test_a_firewall_page_with_status_200_moves_leadership(routed):
     bot, routes = routed
     leader = bot.cluster.wait_leader()

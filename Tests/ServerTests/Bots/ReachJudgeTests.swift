@@ -54,6 +54,16 @@ import Testing
         #expect(judge.isCutOff)
     }
 
+    @Test func `A peer whose successes are brief starts no verdict`() {
+        var judge = failing()
+        judge.observe(reaching: [NodeID(2)], brief: [NodeID(2)], now: 0)
+        judge.probeFailed(began: 6 * second, now: 6 * second)
+        judge.observe(reaching: [NodeID(2)], brief: [NodeID(2)], now: 8 * second)
+        #expect(!judge.isCutOff)
+        judge.observe(reaching: [NodeID(2)], now: 8 * second)
+        #expect(judge.isCutOff)
+    }
+
     @Test(arguments: [false, true])
     func `Successes during a late probe count only if it times out`(timedOut: Bool) {
         var judge = ReachJudge()
