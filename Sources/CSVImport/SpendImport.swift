@@ -172,15 +172,20 @@ package struct SpendImport: Sendable {
         let named = campaigns.links(named: name, line: record.line)
         // Meta puts the sum of all campaigns first, without a name.
         let isSummary = isFirst && columns.summary != nil && record[columns.summary].isEmpty
-        let isLabelled =
+        let mentionsTotal =
             (!isDate || named.isEmpty)
             && TotalLabels.isTotal(record, columns, hasLink: !named.isEmpty)
-        // With a day and a name such as "Total: Fitness", it can also be a campaign's row.
         let lacksName = columns.link != nil && Self.blanks.contains(name)
-        let isTotal = isSummary || (isLabelled && (!isDate || lacksName))
+        // With one link for all rows, a row needs no campaign, and its ad can be "Total Fitness".
+        let mayBeSpend = mentionsTotal && isDate && lacksName && options.link != nil
+        let isPlain = mayBeSpend && record.cells.contains(where: TotalLabels.isPlainLabel)
+        let isLabelled = mayBeSpend ? isPlain || isSum : mentionsTotal
+        // With a day and a name such as "Total: Fitness", it can also be a campaign's row.
+        let isTotal =
+            isSummary || (mayBeSpend ? isPlain && isSum : isLabelled && (!isDate || lacksName))
         let isChosen = possibleTotals.byLine[record.line] != nil
         guard !Self.isBlank(amount: amountText), !isTotal || isChosen else { return nil }
-        let isDoubtful = isSum || isLabelled || isChosen
+        let isDoubtful = isSum || mentionsTotal || isChosen
         let decision = isDoubtful ? possibleTotals.add(record, columns) : .count
         // A campaign's first line names it in a request, so it must not depend on a decision.
         if options.link == nil, decision == .count || (isDate && !isLabelled),

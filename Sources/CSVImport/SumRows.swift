@@ -86,8 +86,9 @@ enum SumRows {
                 }
             }
         }
-        // Equal budgets repeat amounts too, so such a match needs a label, in whatever language.
-        return found.union(repeats.filter { labels.contains($0.label) }.map { $0.line })
+        // Equal budgets repeat amounts too, so among more rows such a match needs a label.
+        found.formUnion(repeats.filter { labels.contains($0.label) }.map { $0.line })
+        return found.union(twins(in: Array(groups.values), besides: found, unit))
     }
 
     /// The line of the largest row of a campaign and day, if it is the sum of all others or is
@@ -101,6 +102,23 @@ enum SumRows {
         let rest = sorted.dropFirst().reduce(0) { $0 + $1.amount }
         let isSum = rest <= sorted[0].amount * 1.01 && match(sorted, 0, 1, unit) == true
         return isCalledTotal || isSum ? sorted[0].line : nil
+    }
+
+    /// The rows that may be the subtotal of a single part, whatever their label: a campaign and day
+    /// has only two rows, whose figures are equal. Both are parts if their labels have different
+    /// figures elsewhere, or if one of them stands alone elsewhere.
+    private static func twins(in groups: [[Row]], besides found: Set<Int>, _ unit: Double) -> [Int]
+    {
+        func labels(_ pair: [Row]) -> Set<String> {
+            zip(pair[0].cells, pair[1].cells).first { $0 != $1 }.map { [$0.0, $0.1] } ?? []
+        }
+        let pairs = groups.filter { $0.count == 2 && !$0.contains { found.contains($0.line) } }
+        let parts = Set(pairs.filter { match($0, 0, 1, unit) == nil }.map(labels))
+        let alone = Set(groups.filter { $0.count == 1 }.flatMap { $0[0].cells })
+        return pairs.filter { pair in
+            let names = labels(pair)
+            return !names.isEmpty && !parts.contains(names) && names.isDisjoint(with: alone)
+        }.map { $0[1].line }
     }
 
     /// Compares a row with those before or after it. True if it is the sum of several, false if

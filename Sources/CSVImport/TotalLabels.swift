@@ -31,6 +31,13 @@ enum TotalLabels {
         }
     }
 
+    /// Whether a cell is a label such as `Grand total` or `Total: Account`, rather than a name that
+    /// mentions a total.
+    static func isPlainLabel(_ cell: String) -> Bool {
+        let words = cell.lowercased().prefix { !":：".contains($0) }.split { !$0.isLetter }
+        return !words.isEmpty && words.allSatisfy { totalWords.contains(String($0)) }
+    }
+
     /// Whether a cell can set a total apart from its part: it is empty, has a word for a total, or
     /// adds a word to the part's name.
     static func mayLabelTotal(_ cell: String, of part: String) -> Bool {

@@ -69,6 +69,8 @@ def test_a_bad_decision_is_refused(shop, query, field):
     *((f"{BY_AD_SET}|@,ad,*,5|@,ad,A,2|@,ad,B,3|~,ad,*,7|~,ad,A,7".replace("*", label), [2, 5], 12)
       for label in ("", "All", "Subtotal", "Yhteensä")),
     (f"{BY_AD_SET}|@,ad,A,5|@,ad,B,5|@,ad,Total,10", [4], 10),
+    *((f"{BY_AD_SET}|@,ad,A,7|@,ad,{label},7|~,ad,B,2|~,ad,{label},2", [3, 5], 9)
+      for label in ("Totale", "Σύνολο")),
     (f"{BY_AD_SET}|@,ad,A,2|@,ad,All,4|@,ad,All,6|~,ad,All,3|~,ad,All,3", [4, 6], 9),
     (f"{BY_AD_SET}|@,ad,A,3.33|@,ad,B,3.33|@,ad,C,3.33|@,ad,Sum,10.00", [5], 9.99),
     (f"{BY_AD_SET}|@,ad,A,2|@,mail,A,9|@,ad,B,3|@,ad,,5", [5], 14),
@@ -97,6 +99,8 @@ def test_the_subtotals_of_a_pivot_table_are_listed(shop, text, lines, amount):
     (("Campaign report|Day,Campaign status,Campaign,Currency code,Cost|@,Enabled,ad,USD,4|"
      "@,Enabled,mail,USD,4|@,Total: Campaigns, --,USD,8|,Total: Account, --,USD,8"), 8),
     (f"{BY_AD_SET}|@,ad,A,5|@,ad,B,5|@,ad,C,5|@,ad,D,5|@,ad,All,0|~,ad,A,20", 40),
+    (f"{BY_AD_SET}|@,ad,A,5|@,ad,B,5|~,ad,A,5|~,ad,B,4", 19),
+    ("Day,Campaign,Ad set,Impressions,Cost (USD)|@,ad,A,90,5|@,ad,B,80,5", 10),
 ])
 def test_a_plain_report_raises_no_question(shop, text, amount):
     assert total(send(shop, text, possibleTotals="ask")) == amount
@@ -116,6 +120,14 @@ def test_a_campaign_named_like_a_total_can_be_counted(shop, name):
     assert total(send(shop, text, countLines=2, link=ad)) == 20
     assert send(shop, text, countLines=2)["campaigns"][0]["name"] == name
     assert total(send(shop, text, possibleTotals="ask", campaignLinks={"#2": ad})) == 20
+
+
+def test_with_one_link_a_row_that_mentions_a_total_is_not_skipped_unasked(shop):
+    text, ad = f"{BY_AD_SET}|@,,Total Fitness,2|@,,Yoga,3", shop.links["ad"]
+    assert send(shop, text, possibleTotals="ask", link=ad)["line"] == 2
+    assert total(send(shop, text, link=ad)) == 5
+    with_total = text + "|@,,Total: Account,5"
+    assert total(send(shop, with_total, possibleTotals="count", link=ad)) == 5
 
 
 def test_a_skipped_first_row_still_names_its_campaign(shop):
