@@ -15,8 +15,8 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parent.parent
 # The quick steps come first, and the benchmark before the machine has run hot for hours.
 STEPS = [
-    "lint", "test-long", "bench-compare", "upgrade-test", "sim", "chaos", "lagging", "package-test",
-    "tarball-test", "clone-test", "mutations"]
+    "lint", "test-long", "bench-compare", "limits", "upgrade-test", "sim", "chaos", "lagging",
+    "package-test", "tarball-test", "clone-test", "mutations"]
 SHOWN_FAILURE_LINES = 30
 # These would make a step test other programs, or less, than a release requires.
 IGNORED_VARIABLES = {

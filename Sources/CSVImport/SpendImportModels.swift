@@ -5,22 +5,23 @@ import Wire
 
 extension API {
     /// `POST /api/v1/projects/{id}/spend/campaigns`.
-    package struct CampaignsBody: Decodable {
+    package struct CampaignsBody: Decodable, Sendable {
         var items: [Campaign]
 
         /// A name in another letter case changes the campaign that the project already has.
-        package func changes(of project: ProjectID, in state: RoutingState) throws(Problem)
+        /// Comparing the names is too slow for the event loop. `links` are the project's.
+        package func changes(to campaigns: [CampaignLink], links: Set<LinkID>) throws(Problem)
             -> [CampaignLink]
         {
             try checkCount(items, "items", most: CampaignLink.maxChanges)
-            let known = CampaignLink.byKey(state.campaignLinks(of: project))
+            let known = CampaignLink.byKey(campaigns)
             let changes = try checkEach(of: items, "items") { item throws(Problem) in
                 guard (1...CampaignLink.nameBytes).contains(item.name.unpadded.utf8.count) else {
                     throw .invalidField(
                         "name", .length, "must have 1 to \(CampaignLink.nameBytes) bytes.")
                 }
                 let link = Int64(item.link).map { LinkID($0) }
-                guard link.map({ state.canHaveCampaigns($0, in: project) }) ?? item.link.isEmpty
+                guard link.map(links.contains) ?? item.link.isEmpty
                 else {
                     throw .invalidField("link", .reference, "must be a link of this project.")
                 }
@@ -33,7 +34,7 @@ extension API {
     }
 
     /// A campaign's name and the ID of its link. An empty ID in a request removes the campaign.
-    package struct Campaign: Codable {
+    package struct Campaign: Codable, Sendable {
         var name: String
         var link: String
 

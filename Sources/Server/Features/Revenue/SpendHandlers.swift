@@ -93,10 +93,17 @@ struct SpendHandlers: Handlers {
 
     private func mapCampaigns(_ call: APICall) throws(Problem) {
         let project = try call.managedProject().id
-        let changes = try call.body(API.CampaignsBody.self).changes(of: project, in: state)
-        call.perform(
-            .adSpend(.mapCampaigns(project, by: call.caller.agent, changes, [])),
-            refused: Self.problem)
+        let (body, known) = (
+            try call.body(API.CampaignsBody.self), state.campaignLinks(of: project)
+        )
+        let usable = Set(links(of: project).keys.filter { state.canHaveCampaigns($0, in: project) })
+        call.offLoop(in: workers.reports) { () -> Result<[CampaignLink], Problem> in
+            Result { () throws(Problem) in try body.changes(to: known, links: usable) }
+        } completion: { changes throws(Problem) in
+            call.perform(
+                .adSpend(.mapCampaigns(project, by: call.caller.agent, try changes.get(), [])),
+                refused: Self.problem)
+        }
     }
 
     private func admit(_ byteCount: Int, _ call: APICall) throws(Problem) -> UploadShare {
