@@ -6,6 +6,7 @@ Scripted servers take the nodes' places, because a node cannot be made to fail i
 
 import contextlib
 import http.server
+import socketserver
 import ssl
 import threading
 
@@ -14,7 +15,7 @@ from driver import telegram
 from driver.api import request
 from driver.seeding import SECRET, TOKEN
 from driver.waiting import wait_until
-from load_balancers import KINDS
+from load_balancers import KINDS, issue_certificate
 
 CALLS = f"/api/telegram/bot{TOKEN}"
 CALLBACK = "/api/v1/sign-in/sso/callback"
@@ -60,6 +61,27 @@ def serve(balancer, node, received):
 def stop(server):
     server.shutdown()
     server.server_close()
+
+
+@contextlib.contextmanager
+def failing(server, before_closing=lambda: None):
+    """Replaces a node with one that completes no TLS handshake. Yields its connections so far."""
+    connections = []
+
+    def handle(_connection, address, _server):
+        connections.append(address)
+        before_closing()
+
+    class Listener(socketserver.ThreadingTCPServer):
+        allow_reuse_address = True
+
+    stop(server)
+    listener = Listener(server.server_address, handle)
+    threading.Thread(target=listener.serve_forever, args=(0.05,), daemon=True).start()
+    try:
+        yield connections
+    finally:
+        stop(listener)
 
 
 @contextlib.contextmanager
@@ -130,6 +152,70 @@ def test_nginx_does_not_repeat_a_call_that_its_second_attempt_sent(new_cluster):
     with scripted_nodes(KINDS["nginx"](new_cluster(nodes=3, start=False))) as (servers, call):
         stop(servers[1])
         assert call("GET", f"{CALLS}/sendMessage?drop") == (502, [0])
+
+
+@pytest.mark.parametrize("path", [f"{CALLS}/sendMessage", "/api/v1/sessions"], ids=["bot", "api"])
+def test_concurrent_calls_do_not_lead_nginx_back_to_a_dead_node(new_cluster, path):
+    balancer = KINDS["nginx"](new_cluster(nodes=3, start=False))
+    statuses = []
+    turn = threading.Lock()
+
+    def post():
+        statuses.append(request(balancer.url, "POST", path, body=b"Hi", tls=balancer.tls).status)
+
+    def call_the_other_nodes():
+        # While one attempt waits, two more calls bring the round robin back to its node.
+        if turn.acquire(blocking=False):
+            post()
+            post()
+            turn.release()
+
+    with scripted_nodes(balancer) as (servers, call):
+        # Every node has now failed recently, so nginx uses the backup servers.
+        assert call("GET", "/api/v1/me?busy")[0] == 503
+        with failing(servers[0], call_the_other_nodes) as attempts:
+            wait_until("a call tries the dead node", lambda: post() or attempts)
+        assert set(statuses) == {200}
+        assert servers[1].received.count(("POST", path, 2)) == len(statuses)
+
+
+def test_nginx_tries_each_node_once(new_cluster):
+    balancer = KINDS["nginx"](new_cluster(nodes=3, start=False))
+    with scripted_nodes(balancer) as (servers, _), contextlib.ExitStack() as stack:
+        attempts = [stack.enter_context(failing(server)) for server in servers]
+        for calls in range(1, 7):
+            answer = request(balancer.url, "GET", f"{CALLS}/sendMessage", tls=balancer.tls)
+            assert (answer.status, answer.json()["error_code"]) == (502, 502)
+            wait_until("each node is tried", lambda n=calls: min(map(len, attempts)) >= n)
+            assert [len(each) for each in attempts] == [calls] * 3
+
+
+def test_a_hung_node_costs_an_nginx_call_one_attempt(new_cluster):
+    resumed = threading.Event()
+    with (scripted_nodes(KINDS["nginx"](new_cluster(nodes=3, start=False))) as (servers, call),
+          failing(servers[0], lambda: resumed.wait(30)) as attempts):
+
+        def reaches_the_hung_node():
+            assert call("GET", f"{CALLS}/sendMessage") == (200, [0])
+            return attempts
+
+        wait_until("a call tries the hung node", reaches_the_hung_node)
+        resumed.set()
+        assert len(attempts) == 1
+
+
+def test_nginx_verifies_the_node_and_keeps_the_call_in_later_attempts(new_cluster):
+    balancer = KINDS["nginx"](new_cluster(nodes=3, start=False))
+    issue_certificate(balancer.folder, "node2", "Another node", "DNS:node1.example.com")
+    with scripted_nodes(balancer) as (servers, call):
+        stop(servers[0])
+        upload = bytes(1 << 20)
+        for _ in range(3):
+            assert call("POST", f"{CALLS}/send%44ocument?caption=a%20%26+b", upload) == (
+                200, [len(upload)])
+        stop(servers[2])
+        for _ in range(3):
+            assert call("GET", f"{CALLS}/sendMessage") == (502, [])
 
 
 @pytest.mark.parametrize("kind", KINDS)
