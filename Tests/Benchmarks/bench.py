@@ -43,6 +43,8 @@ NO_LIMITS = {"openLimit": 0, "newPerMinute": 0}
 STATE_DATABASE_SECONDS = 1.0
 # name: (floor in words, whether the ratio holds it)
 FLOORS = {
+    "webhook_rps_40": ("at least 2.0", lambda ratio: ratio >= 2.0),
+    "webhook_p99_40": ("at most 0.6", lambda ratio: ratio <= 0.6),
     "webhook_rps_256": ("at least 3.0", lambda ratio: ratio >= 3.0),
     "webhook_p99_256": ("at most 0.5", lambda ratio: ratio <= 0.5),
     "webhook_p50_1": ("at most 0.7", lambda ratio: ratio <= 0.7),
@@ -50,6 +52,8 @@ FLOORS = {
     "bot_rps": ("none", lambda ratio: True),
 }
 MEANINGS = {
+    "webhook_rps_40": "throughput relative to etcd, 40 connections",
+    "webhook_p99_40": "p99 relative to etcd, 40 connections",
     "webhook_rps_256": "throughput relative to etcd, 256 connections",
     "webhook_p99_256": "p99 relative to etcd, 256 connections",
     "webhook_p50_1": "p50 relative to etcd, one connection",
@@ -180,6 +184,8 @@ class Bench:
                 "etcd", "put", connections, figure)
 
         return {
+            "webhook_rps_40": ratio("rps", 40),
+            "webhook_p99_40": ratio("p99_us", 40),
             "webhook_rps_256": ratio("rps", 256),
             "webhook_p99_256": ratio("p99_us", 256),
             "webhook_p50_1": ratio("p50_us", 1),
@@ -205,7 +211,7 @@ def running_cluster(directory: pathlib.Path) -> Iterator[tuple[Cluster, Seeded]]
     # The low password cost only shortens the setup.
     make_cluster(directory, list(zip(ports[:3], ports[3:6], ports[6:])), "bench",
                  changes={"trustedProxies": ["127.0.0.1"], "limits": {"passwordCost": 10}})
-    cluster = Cluster(directory, bound=True)
+    cluster = Cluster(directory, bound=True, own_sessions=False)
     try:
         cluster.start()
         agents = [(login, name, f"password of {login}") for login, name in AGENTS]

@@ -175,7 +175,7 @@ def running_cluster(directory, changes=None):
     ports = free_ports(9)
     make_cluster(
         directory, list(zip(ports[:3], ports[3:6], ports[6:])), "catchup", changes=changes)
-    cluster = Cluster(directory, bound=True)
+    cluster = Cluster(directory, bound=True, own_sessions=False)
     try:
         cluster.start()
         agents = [(login, name, f"password of {login}") for login, name in AGENTS]

@@ -35,6 +35,7 @@ WEBHOOK_SECONDS = 3
 REDIRECT_SECONDS = 2
 DESK_SECONDS = 4
 WEBHOOK_CONNECTIONS = 256
+TELEGRAM_CONNECTIONS = 40
 # Well below saturation, where larger batches would hide a higher cost.
 CONVERSATIONS_PER_SECOND = 50
 
@@ -54,7 +55,15 @@ def webhooks() -> Sample:
     with (tempfile.TemporaryDirectory(dir=BASE) as directory,
           bench.running_cluster(Path(directory)) as (cluster, seeded),
           bench.webhook_load(cluster, seeded) as (source, _)):
-        return saturate("webhook", cluster, source, WEBHOOK_CONNECTIONS, WEBHOOK_SECONDS)
+        # The lighter load comes first, because the other leaves the indexers a backlog.
+        machine.settle()
+        figures = source.run(TELEGRAM_CONNECTIONS, WEBHOOK_SECONDS, warm_up=WARM_UP_SECONDS)
+        if figures["bad_status"] or figures["broken"]:
+            raise RuntimeError(f"{figures}\n{bench.log_tails(cluster.directory)}")
+        return {
+            Metric(f"webhooks/s at {TELEGRAM_CONNECTIONS}"): figures["rps"],
+            Metric(f"p99 ms at {TELEGRAM_CONNECTIONS}", True): figures["p99_us"] / 1000,
+            **saturate("webhook", cluster, source, WEBHOOK_CONNECTIONS, WEBHOOK_SECONDS)}
 
 
 def redirects() -> Sample:
@@ -141,7 +150,7 @@ def main() -> int:
     # Each load, with its share of the time. The others adapt to what the desk's long rounds leave.
     loads: dict[str, tuple[Callable[[], Sample], int]] = {
         "desk": (lambda: conversations(arguments.generator.resolve()), 11),
-        "webhooks": (webhooks, 6), "redirects": (redirects, 3)}
+        "webhooks": (webhooks, 9), "redirects": (redirects, 3)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("baseline", type=Path, help="the folder of the other build's binary")
     parser.add_argument("--minutes", type=desk.positive, default=9.5, help="the total time")

@@ -52,7 +52,7 @@ def running_desk(
         directory, [ports[n::founders] for n in range(founders)], CLUSTER,
         telegram=f"https://127.0.0.1:{bot_api}", certificate=(certificate, key),
         ca_file=certificate, changes=QUICK_SIGN_IN, tls=True)
-    cluster = Cluster(directory, bound=True)
+    cluster = Cluster(directory, bound=True, own_sessions=False)
     try:
         cluster.start()
         tls = ssl.create_default_context(cafile=certificate)

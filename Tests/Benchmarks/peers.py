@@ -39,8 +39,7 @@ def process(command, log, stop=signal.SIGTERM):
     """Runs a program, its output in a file, and ends it with the block."""
     with open(log, "ab") as output:
         child = subprocess.Popen(
-            [str(part) for part in command], stdout=output, stderr=output,
-            start_new_session=True)
+            [str(part) for part in command], stdout=output, stderr=output, process_group=0)
     try:
         yield child
     finally:

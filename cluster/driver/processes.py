@@ -100,6 +100,8 @@ class Node:
         self.environment = {}
         # The tests' control of this node's disk and clocks; see chaos/storm/shim.py.
         self.shim: Any = None
+        # With the kernel's autogroups, each session gets an equal share of the processors.
+        self.has_own_session = True
 
     def start(self, environment=None, prefix=(), flags=()):
         """Starts the process; does not wait until it is ready."""
@@ -109,7 +111,9 @@ class Node:
         with open(self.log, "ab") as log:
             self.child = subprocess.Popen(
                 bound_to_parent(command) if self.bound else command,
-                stdin=subprocess.DEVNULL, stdout=log, stderr=log, start_new_session=True,
+                stdin=subprocess.DEVNULL, stdout=log, stderr=log,
+                start_new_session=self.has_own_session,
+                process_group=None if self.has_own_session else 0,
                 env={**os.environ, **self.environment, **(environment or {})})
         self.pid_file.write_text(f"{self.child.pid}\n")
 
@@ -204,13 +208,15 @@ class Node:
 class Cluster:
     """The nodes of one directory."""
 
-    def __init__(self, directory, bound=False):
+    def __init__(self, directory, bound=False, own_sessions=True):
         self.directory = pathlib.Path(directory).resolve()
         paths = sorted(self.directory.glob("node*.json"))
         if not paths:
             raise FileNotFoundError(
                 f"no cluster in {self.directory}; run cluster/cluster make-config")
         self.nodes = [Node(path, bound) for path in paths]
+        for node in self.nodes:
+            node.has_own_session = own_sessions
 
     def __getitem__(self, number):
         for node in self.nodes:
