@@ -60,8 +60,12 @@ def broadcasts(world: World, op: Operation) -> None:
         wait_until("the broadcast begins", lambda: world.get(f"{path}/{new}")["startedAt"])
         if world.get(f"{path}/{new}")["state"] == "sending":
             world.call("POST", f"{path}/{new}/pause", {})
-    op.worst("one of 100 of the largest broadcasts", made, new,
-             body={"telegramId": "1"} if op.name == "sendBroadcastTrial" else body)
+    if op.name == "sendBroadcastTrial":
+        # Other cases unsubscribe the project's existing customers.
+        user = 900_000_000 + next(world.numbers)
+        world.webhook(world.update(user, "Hello"), made)
+        body = {"telegramId": str(user)}
+    op.worst("one of 100 of the largest broadcasts", made, new, body=body)
     if op.name in ("startBroadcast", "resumeBroadcast"):
         world.call("POST", f"{path}/{new}/cancel", {})
 

@@ -120,7 +120,7 @@ class Operation:
         if self.route.method == "GET":
             self.over("16 KiB of headers", *self.ids, status=431,
                       headers={"X-Padding": "x" * HEAD_BYTES})
-        elif self.name not in ("sendFile", "storeFile", "importCustomers"):
+        elif self.name not in ("sendFile", "storeFile", "importCustomers", "importSpend"):
             self.over("a body of 256 KiB + 1", *self.ids, status=413, body=b" " * (BODY_BYTES + 1))
         if self.route.takes_json:
             # Unknown fields are ignored, so an operation may accept these and call Telegram.

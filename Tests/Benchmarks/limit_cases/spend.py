@@ -27,6 +27,8 @@ def spend(world: World, op: Operation) -> None:
     elif op.name == "importSpend":
         op.worst("10,000 entries", project, body=table(links[:20], DAYS), headers=CSV)
         op.over("10,500 entries", project, body=table(links, DAYS), headers=CSV)
+        op.over("a file of 8 MiB + 1", project, status=413, body=b" " * ((8 << 20) + 1),
+                headers=CSV)
     else:
         world.send("POST", f"/api/v1/projects/{project}/spend/import", table(links[:20], DAYS), CSV)
         op.worst("a page of 1,000 entries", project, query={"limit": 1000})

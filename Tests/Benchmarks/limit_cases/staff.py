@@ -14,7 +14,7 @@ NAMES = {"name": "n" * 512, "username": "u" * 512}
 def own_account(world: World, op: Operation) -> None:
     for project in world.projects:
         world.call("PUT", f"/projects/{project}", {"chats": {"groups": True}})
-    op.worst("20 projects of 1,000 members", caller=world.browser())
+    op.worst("20 projects of 1,000 members")
 
 
 @case("unlinkTelegramAccount")
