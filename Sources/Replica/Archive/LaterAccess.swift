@@ -17,6 +17,14 @@ package struct LaterAccess {
         case signIn(AgentID, Int64)
         case pushDevice(AgentID, PushDeviceID)
         case token(APITokenID)
+        /// The permissions that company sign-in gives in a project for a value of its claim.
+        case accessRule(Text, ProjectID)
+        /// Everybody may sign in with a password.
+        case passwords
+        /// An account needs no second factor.
+        case optionalTwoFactor
+        /// The right of a person without an account to get one from an access rule.
+        case admission(login: Text)
         /// The bot's token and webhook secret.
         case bot(ProjectID)
     }
@@ -29,7 +37,7 @@ package struct LaterAccess {
             /// The operator asked for that.
             case undone
             /// Nobody could administer the cluster otherwise.
-            case keptLastAdministrator
+            case wouldLockOut
             /// The new secret was encrypted with a cluster key that is not in the key file.
             case lacksKey
         }
@@ -56,6 +64,7 @@ package struct LaterAccess {
         case password(Text, isTokenManaged: Bool)
         case twoFactor(TwoFactor?)
         case person(SSOPerson)
+        case emergencyAdmins([AgentID])
         case cookie([UInt8])
         case bot(token: [UInt8], secret: [UInt8], id: Int64?)
     }
@@ -65,6 +74,8 @@ package struct LaterAccess {
     private var seen: [Grant: Value]?
     /// The last value of each of the target's grants that has changed; nil if it is gone.
     private var latest: [Grant: Value?] = [:]
+    /// The accounts that company sign-in linked after the target, and that were then deactivated.
+    private var refused: [SSOPerson: Agent] = [:]
     /// What each secret was before key rotations encrypted it again.
     private var beforeRotation: [[UInt8]: [UInt8]] = [:]
 
@@ -89,10 +100,15 @@ package struct LaterAccess {
     mutating func note(_ state: RoutingState) {
         let grants = Self.grants(in: state)
         defer { seen = grants }
+        for (id, identity) in state.ssoIdentities where atTarget[.password(id)] == nil {
+            let account = state.agent(id)
+            refused[identity.person] =
+                account?.isActive == true || identity.isSuspended ? nil : account
+        }
         guard let seen else { return }
         for grant in atTarget.keys where seen[grant] != grants[grant] {
             switch grant {
-            case .membership(_, let id), .bot(let id):
+            case .membership(_, let id), .accessRule(_, let id), .bot(let id):
                 if state.lifecycle(of: .project(id)) == .deleted { continue }
             case .password(let id), .twoFactor(let id), .companyAccount(let id):
                 if state.lifecycle(of: .agent(id)) == .deleted { continue }
@@ -120,6 +136,16 @@ package struct LaterAccess {
                 all[.signIn(id, each.id)] = .cookie(each.tokenHash)
             }
         }
+        let sso = state.ssoSettings
+        all[.passwords] = sso.allowsPasswords ? .granted : .emergencyAdmins(sso.emergencyAdmins)
+        if !state.isTwoFactorRequired { all[.optionalTwoFactor] = .granted }
+        for rule in sso.rules {
+            let grants = (sso.grants(for: [rule.value]) ?? []).filter {
+                $0.project == rule.grant.project
+            }
+            all[.accessRule(rule.value, rule.grant.project)] = .permissions(
+                Permissions(grants.map(\.permissions)))
+        }
         for device in state.pushDevices { all[.pushDevice(device.agent, device.id)] = .granted }
         for token in state.apiTokens { all[.token(token.id)] = .granted }
         for project in state.projects where project.lifecycle != .deleted {
@@ -137,8 +163,11 @@ package struct LaterAccess {
     /// the bots' credentials are replaced, because Telegram no longer accepts the old ones.
     func carry(into history: inout Continuation, revokes: Bool, resealing reseal: Resealer) {
         var trial = revokes ? nil : history
-        for (grant, value) in latest.sorted(by: { $0.key < $1.key }) where value != atTarget[grant]
-        {
+        var changed = latest.filter { $0.value != atTarget[$0.key] }
+        for (person, account) in refused where history.state.linkedAgent(of: person) == nil {
+            changed[.admission(login: account.login)] = .person(person)
+        }
+        for (grant, value) in changed.sorted(by: { $0.key < $1.key }) {
             let isBot = if case .bot = grant { true } else { false }
             if trial == nil || isBot {
                 let change = carry(grant, value, into: &history, reseal)
@@ -164,7 +193,7 @@ package struct LaterAccess {
             var fields = AgentChange()
             describe(&fields)
             let isDone = history.issue(.updateAgent(id, by: nil, fields)).isDone
-            if !isDone { change.result = .keptLastAdministrator }
+            if !isDone { change.result = .wouldLockOut }
         }
         switch (grant, value) {
         case (.account(let id), .suspended):
@@ -199,10 +228,35 @@ package struct LaterAccess {
             if new == old?.sealedSecret, factor?.recoveryHashes == old?.recoveryHashes {
                 return nil
             }
-        case (.companyAccount(let id), _): history.state.unlinkAgain(id)
+        case (.companyAccount(let id), _): history.state.linkAgain(id, to: nil)
         case (.signIn(let id, let signIn), _): history.state.endAgain(signIn: signIn, of: id)
         case (.pushDevice(_, let id), nil): history.state.endAgain(device: id)
         case (.token(let id), nil): history.issue(.revokeToken(id, by: nil))
+        case (.accessRule(let claim, let project), _):
+            var kept: Permissions = []
+            if case .permissions(let permissions) = value { kept = permissions }
+            change.lost = history.state.limitRules(for: claim, in: project, to: kept)
+            if change.lost.isEmpty { return nil }
+        case (.passwords, .emergencyAdmins(let ids)):
+            if !history.state.turnPasswordsOffAgain(except: ids) { change.result = .wouldLockOut }
+        case (.optionalTwoFactor, nil):
+            guard history.state.requireTwoFactorAgain() else {
+                return Change(grant: grant, result: .undone)
+            }
+        case (.admission, .person(let person)):
+            guard history.state.ssoSettings.provider?.issuer == person.issuer,
+                let account = refused[person]
+            else { return nil }
+            // An inactive account keeps an access rule from giving its owner a new one.
+            let command = Command.createAgent(
+                by: nil, login: account.login, name: account.name,
+                passwordHash: account.passwordHash,
+                isAdmin: false)
+            guard case .done(let number) = history.issue(command) else {
+                return Change(grant: grant, result: .undone)
+            }
+            update(AgentID(number)) { $0.isActive = false }
+            history.state.linkAgain(AgentID(number), to: person)
         case (.bot(let id), .bot(let token, let webhookSecret, let botID)):
             guard let old = history.state.project(id)?.settings else { return nil }
             guard let token = secret(token, for: old.sealedToken, .botToken),

@@ -44,12 +44,26 @@ package struct LaterConversations {
         let ordinal: Int64
     }
 
+    /// A Business chat or a topic. Its customer can have another number in each history.
+    private struct Place: Hashable {
+        let chat: ConnectedChatID
+        let person: TelegramID?
+        let topic: Int64
+    }
+
     private let targetIndex: Int64
     /// Without their events.
     private var customers: [Chat: Customer] = [:]
     /// The rows stay encoded, which takes far less memory.
     private var rows: [Chat: [Key: (value: [UInt8], detail: Detail)]] = [:]
     private var erasedSessions: Set<SessionID> = []
+    /// The number under which each place is listed, and that number for each other one.
+    private var listedAs: [Place: Chat] = [:]
+    private var aliases: [Chat: Chat] = [:]
+    /// The sessions that may hold a request which an earlier restore has carried over.
+    private var carried: [SessionID: Chat] = [:]
+    /// The last erasures of those sessions.
+    private var erasedAt: [Chat: Int64] = [:]
 
     init(after index: Int64) { targetIndex = index }
 
@@ -63,7 +77,7 @@ package struct LaterConversations {
                 state.lifecycle(of: .project(session.project)) == .active,
                 let detail = Self.detail(of: item, in: session, update)
             else { continue }
-            let chat = Chat(project: session.project, user: session.user)
+            let chat = listed(session, in: state)
             let key = Key(index: item.index, session: session.id, ordinal: row.minor)
             rows[chat, default: [:]][key] = (value, rows[chat]?[key]?.detail ?? detail)
             if customers[chat] == nil { describe(session, in: state) }
@@ -71,8 +85,8 @@ package struct LaterConversations {
         for row in changes where row.table == .session {
             guard let session = state.session(SessionID(row.major)) else { continue }
             if session.isErased {
-                erasedSessions.insert(session.id)
-            } else if customers[Chat(project: session.project, user: session.user)] != nil,
+                noteErased(session.id, by: -session.user.rawValue)
+            } else if customers[listed(session, in: state)] != nil,
                 state.latestSession(project: session.project, user: session.user) == session.id
             {
                 describe(session, in: state)
@@ -82,18 +96,41 @@ package struct LaterConversations {
 
     /// Takes a state from beyond a gap. `continues` is false if it begins another history.
     mutating func noteBackup(_ state: RoutingState, continues: Bool) {
-        for (chat, items) in rows {
-            for key in items.keys where state.isErased(key.session) == true {
-                erasedSessions.insert(key.session)
+        for id in rows.values.joined().map(\.key.session) + carried.keys
+        where state.isErased(id) == true {
+            noteErased(id, by: state.session(id).map { -$0.user.rawValue })
+        }
+        for (chat, customer) in customers {
+            let number = customer.address.flatMap {
+                state.customer(at: $0.chat, person: $0.person, topic: $0.topic)
             }
-            guard continues, let id = state.latestSession(project: chat.project, user: chat.user)
+            if let number { aliases[Chat(project: chat.project, user: number)] = chat }
+            guard let id = state.latestSession(project: chat.project, user: number ?? chat.user)
             else { continue }
-            if let session = state.session(id) {
+            if !continues {
+                carried[id] = chat
+            } else if let session = state.session(id) {
                 describe(session, in: state)
             } else {
                 customers[chat]?.standing = .completed
             }
         }
+    }
+
+    private mutating func noteErased(_ id: SessionID, by erasure: Int64?) {
+        erasedSessions.insert(id)
+        guard let chat = carried[id] else { return }
+        erasedAt[chat] = max(erasedAt[chat] ?? 0, erasure ?? id.rawValue)
+    }
+
+    /// The chat under which a session's customer is listed.
+    private mutating func listed(_ session: Session, in state: RoutingState) -> Chat {
+        let own = Chat(project: session.project, user: session.user)
+        guard let address = state.address(of: own) else { return own }
+        let place = Place(chat: address.chat, person: address.person, topic: address.topic)
+        let first = listedAs[place] ?? own
+        (listedAs[place], aliases[own]) = (first, first)
+        return first
     }
 
     /// Nil for an item that is of no interest, such as a broadcast.
@@ -114,7 +151,8 @@ package struct LaterConversations {
         case .outcome(let recorded):
             return .outcome(session.outcome(recorded.outcome.id) ?? recorded.outcome)
         case .callback(let data): return data == BotButton.agent ? Detail.none : nil
-        case .staff, .remarked, .barred, .handover, .completed, .autoCompleted, .botEnded,
+        case .revised, .messagesDeleted, .staff, .remarked, .barred, .handover, .completed,
+            .autoCompleted, .botEnded,
             .returnedToBot:
             return Detail.none
         default: return nil
@@ -123,9 +161,10 @@ package struct LaterConversations {
 
     private mutating func describe(_ session: Session, in state: RoutingState) {
         guard state.lifecycle(of: .project(session.project)) == .active else { return }
-        var customer = Customer(chat: Chat(project: session.project, user: session.user))
+        var customer = Customer(chat: listed(session, in: state))
         (customer.name, customer.username) = (session.name, session.username)
-        (customer.language, customer.address) = (session.language, state.address(of: customer.chat))
+        customer.language = session.language
+        customer.address = state.address(of: Chat(project: session.project, user: session.user))
         customer.standing =
             switch session.state {
             case _ where session.isOutOfReach || state.isBarred(session.user, of: session.project):
@@ -141,13 +180,17 @@ package struct LaterConversations {
     /// erasures covers is left out, even if the erasure had not finished.
     func customers(without erasures: [Chat: LaterErasures.Last]) -> some Sequence<Customer> {
         let chats = customers.keys.sorted { ($0.project, $0.user) < ($1.project, $1.user) }
+        let erasedAt = erasures.reduce(into: erasedAt) { all, each in
+            let chat = aliases[each.key] ?? each.key
+            all[chat] = max(all[chat] ?? 0, each.value.id.rawValue)
+        }
         return chats.lazy.compactMap { chat -> Customer? in
             guard var customer = customers[chat] else { return nil }
             let person = Chat(project: chat.project, user: customer.address?.person ?? chat.user)
-            let erasedAt = [chat, person].compactMap { erasures[$0]?.id.rawValue }.max() ?? 0
+            let last = max(erasedAt[chat] ?? 0, erasedAt[person] ?? 0)
             let others = customer.address == nil ? [:] : erasures
             let kept = rows[chat, default: [:]].filter {
-                $0.key.index > erasedAt && !erasedSessions.contains($0.key.session)
+                $0.key.index > last && !erasedSessions.contains($0.key.session)
             }.sorted { ($0.key.index, $0.key.ordinal) < ($1.key.index, $1.key.ordinal) }
             customer.events = kept.compactMap { _, row in
                 guard var item = try? HistoryItem(value: row.value) else { return nil }

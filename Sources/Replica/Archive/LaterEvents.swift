@@ -1,7 +1,7 @@
 import Routing
 
-/// The webhook events that were delivered after a restore's target, about sessions that existed at
-/// the target. Timers and unanswered requests bring many of them about again.
+/// The webhook events that were delivered after a restore's target. Timers and unanswered requests
+/// bring many of them about again.
 struct LaterEvents {
     private struct Stream: Hashable {
         let hook: HookID
@@ -28,9 +28,11 @@ struct LaterEvents {
         }
     }
 
-    private var queued: [HookID: [Int64: (session: SessionID, news: News)]] = [:]
+    private var queued: [HookID: [Int64: HookDelivery]] = [:]
     private var lastStanding: [Stream: News] = [:]
-    private var deliveredKinds: [Stream: Set<HookDelivery.Kind>] = [:]
+    private var overdue: Set<Stream> = []
+    /// The time of the last customer's message that each webhook has delivered. It delivers in order.
+    private var messagesThrough: [HookID: LogTime] = [:]
 
     /// Takes a command, with the rows that it has changed.
     mutating func note(
@@ -38,45 +40,54 @@ struct LaterEvents {
     ) {
         if case .finishDeliveries(let reports) = command.of(HookCommand.self) {
             for report in reports where report.attempt.result == .delivered {
-                guard
-                    let (session, news) = queued[report.hook]?.removeValue(
-                        forKey: report.attempt.sequence)
-                else { continue }
-                let stream = Stream(hook: report.hook, session: session)
-                deliveredKinds[stream, default: []].insert(news.kind)
-                if news.isStanding { lastStanding[stream] = news }
+                guard let delivery = queued[report.hook]?[report.attempt.sequence] else { continue }
+                noteDelivered(delivery, to: report.hook, target: target)
             }
         }
-        for row in rows where row.table == .hookDelivery && row.value != nil {
+        for row in rows where row.table == .hookDelivery {
             let hook = HookID(row.major)
-            guard let delivery = state.delivery(to: hook, after: row.minor - 1),
-                delivery.sequence == row.minor, let session = delivery.what.session,
-                target.isErased(session) != nil
-            else { continue }
-            queued[hook, default: [:]][row.minor] = (session, News(delivery.what))
+            let delivery = state.delivery(to: hook, after: row.minor - 1)
+            queued[hook, default: [:]][row.minor] = delivery?.sequence == row.minor ? delivery : nil
         }
+    }
+
+    private mutating func noteDelivered(
+        _ delivery: HookDelivery, to hook: HookID, target: RoutingState
+    ) {
+        let news = News(delivery.what)
+        if news.kind == .messageReceived { messagesThrough[hook] = delivery.at }
+        // A later session has another ID in the new history, so all about it is news.
+        guard let session = delivery.what.session, target.isErased(session) != nil else { return }
+        let stream = Stream(hook: hook, session: session)
+        if news.kind == .overdue { overdue.insert(stream) }
+        if news.isStanding { lastStanding[stream] = news }
     }
 
     /// Drops the events that the new history has queued since `index`, if they tell a receiver
     /// nothing new. A session's changes all stay unless the receiver already knows their result.
     func dropRepetitions(in history: inout Continuation, since index: Int64) {
-        for hook in Set(deliveredKinds.keys.map(\.hook)).sorted() {
-            var new: [SessionID: [(sequence: Int64, news: News)]] = [:]
+        for hook in queued.keys.sorted() {
+            var new: [SessionID: [HookDelivery]] = [:]
             var sequence = (index + 1) * HookDelivery.perEntry - 1
             while let delivery = history.state.delivery(to: hook, after: sequence) {
                 sequence = delivery.sequence
-                guard let session = delivery.what.session else { continue }
-                new[session, default: []].append((sequence, News(delivery.what)))
+                if let session = delivery.what.session {
+                    new[session, default: []].append(delivery)
+                }
             }
-            let undelivered = Dictionary(grouping: queued[hook, default: [:]].values, by: \.session)
-            for (session, events) in new.sorted(by: { $0.key < $1.key }) {
+            for (session, deliveries) in new.sorted(by: { $0.key < $1.key }) {
                 let stream = Stream(hook: hook, session: session)
-                let isInStep = events.last(where: \.news.isStanding)?.news == lastStanding[stream]
-                let known = deliveredKinds[stream, default: []].subtracting(
-                    undelivered[session, default: []].map(\.news.kind))
-                for (sequence, news) in events
-                where news.isStanding ? isInStep : known.contains(news.kind) {
-                    history.state.dropDelivery(sequence, of: hook)
+                let last = deliveries.map { News($0.what) }.last(where: \.isStanding)
+                for delivery in deliveries {
+                    let news = News(delivery.what)
+                    let isKnown =
+                        switch news.kind {
+                        case .overdue: overdue.contains(stream)
+                        case .messageReceived:
+                            messagesThrough[hook].map { delivery.at <= $0 } == true
+                        default: news.isStanding && last == lastStanding[stream]
+                        }
+                    if isKnown { history.state.dropDelivery(delivery.sequence, of: hook) }
                 }
             }
         }

@@ -9,6 +9,8 @@ package struct UnansweredRequest {
     private var messages: [LaterConversations.Event] = []
     /// When they last asked for a person, or the bot handed them over.
     private var handedOverAt: LogTime?
+    /// Who last lifted a block of the customer.
+    private var unblockedBy: AgentID?
 
     /// Nil if the customer does not wait.
     package init?(of customer: LaterConversations.Customer) {
@@ -17,6 +19,7 @@ package struct UnansweredRequest {
         self.customer = described
         // A restore loses a reply that has not been sent.
         var (hasUnsentReply, isAnsweredByBot) = (false, false)
+        var lastAnswered: [LaterConversations.Event] = []
         for event in customer.events {
             var isSettled = false
             switch event.item.what {
@@ -24,6 +27,12 @@ package struct UnansweredRequest {
                 guard message(in: event) != nil else { break }
                 messages.append(event)
                 isAnsweredByBot = false
+            case .messagesDeleted(let ids):
+                let isKept = { [self] (event: LaterConversations.Event) in
+                    !ids.contains(message(in: event)?.messageID ?? 0)
+                }
+                (messages, lastAnswered) = (messages.filter(isKept), lastAnswered.filter(isKept))
+            case .barred(let by, false): unblockedBy = by
             case .handover, .callback: handedOverAt = event.item.at
             case .outbound(let reply) where reply.agent != .automatic:
                 switch reply.state {
@@ -39,8 +48,12 @@ package struct UnansweredRequest {
             case .completed, .autoCompleted, .botEnded, .returnedToBot: isSettled = !hasUnsentReply
             default: break
             }
-            if isSettled { (messages, handedOverAt, hasUnsentReply) = ([], nil, false) }
+            guard isSettled else { continue }
+            if !messages.isEmpty { lastAnswered = messages }
+            (messages, handedOverAt, hasUnsentReply) = ([], nil, false)
         }
+        // The answer no longer counts, because it was deleted or the session was reopened.
+        if customer.standing == .waiting, messages.isEmpty { messages = lastAnswered }
         let hasText = messages.contains { message(in: $0)?.text.utf8.first != UInt8(ascii: "/") }
         let waits =
             switch customer.standing {
@@ -68,6 +81,7 @@ package struct UnansweredRequest {
         for (time, request, event) in steps.sorted(by: { $0.at < $1.at }) {
             history.runTimers(until: time)
             guard let chat = request.chat(in: &history) else { continue }
+            request.unblock(chat, in: &history, reading: read)
             let command = request.command(for: event, in: chat, history.state)
             // A session that cannot be read makes the command fail, which the caller reports.
             _ = try? history.loadSessions(neededBy: command, reading: read)
@@ -75,6 +89,19 @@ package struct UnansweredRequest {
             if history.state.isWithPerson(chat) {
                 history.forwardedRequests.insert(request.customer.chat)
             }
+        }
+    }
+
+    /// The team has let the customer write since the target, so the request must get through.
+    private func unblock(
+        _ chat: Chat, in history: inout Continuation, reading read: LaterErasures.Reader
+    ) {
+        let administrators = history.state.agents.filter(\.isAdmin).map(\.id)
+        for agent in [unblockedBy].compactMap(\.self) + administrators
+        where history.state.isBarred(chat.user, of: chat.project) {
+            let command = Command.bar(chat.user, of: chat.project, by: agent, false)
+            _ = try? history.loadSessions(neededBy: command, reading: read)
+            history.issue(command)
         }
     }
 

@@ -192,14 +192,21 @@ extension LaterAccess.Change {
             case .pushDevice(let id, _): "a push device of \(account(id)) was removed"
             case .token(let id):
                 "the API token \(token(id)) was revoked"
+            case .accessRule(let value, let place):
+                "the access rule for \(value.string.debugDescription) lost \(permissions) in "
+                    + project(place)
+            case .passwords: "passwords were limited to emergency administrators"
+            case .optionalTwoFactor: "two-factor sign-in became required"
+            case .admission(let login):
+                "the newer account \(login.string.debugDescription) was deactivated"
             case .bot(let id): "the bot token or webhook secret of \(project(id)) was replaced"
             }
         return switch result {
         case .carried: "\(change): carried over"
         case .undone: "\(change): UNDONE"
-        case .keptLastAdministrator:
-            "\(change): UNDONE, because the cluster needs this administrator. Create another "
-                + "administrator, and then repeat the change"
+        case .wouldLockOut:
+            "\(change): UNDONE, because no administrator could sign in otherwise. Repeat the "
+                + "change once another one can"
         case .lacksKey:
             "\(change): UNDONE, because the key file lacks the later cluster key. Add that key to "
                 + "the file before you restore, or repeat the change afterwards"

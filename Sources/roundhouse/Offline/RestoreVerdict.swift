@@ -48,7 +48,7 @@ struct RestoreVerdict {
             "Restored: \(count(projects, "project")) and \(count(state.sessionCount, "session")).")
         if !undone.isEmpty {
             lines.append(
-                "Undone: the messages of \(count(undone.customers, "customer")), "
+                "Undone, unless carried over: the messages of \(count(undone.customers, "customer")), "
                     + "\(count(undone.outcomes, "outcome")) such as sales, and "
                     + "\(count(replay.changesAfter.count, "audited change")).")
         }
@@ -66,7 +66,7 @@ struct RestoreVerdict {
         }
         let requested = changes.count { $0.result == .undone }
         if requested > 0 { lines.append("UNDONE: \(count(requested, "change")) of access.") }
-        for change in changes where [.keptLastAdministrator, .lacksKey].contains(change.result) {
+        for change in changes where [.wouldLockOut, .lacksKey].contains(change.result) {
             lines.append("Attention: \(change.text(in: state)).")
         }
         if warnings > 0 { lines.append("Read the \(count(warnings, "warning")) above.") }

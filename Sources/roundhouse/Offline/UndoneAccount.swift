@@ -105,6 +105,12 @@ struct UndoneAccount {
                     ("file", text(each.file?.attachment.name ?? "")),
                     ("delivery", text(of: delivery)),
                 ]
+            case .revised(let each, _, let isDeletion):
+                fields = [
+                    ("from", "agent"), ("by", login(each.agent)),
+                    ("kind", isDeletion ? "deletion" : "edit"), ("text", text(each.text)),
+                ]
+            case .messagesDeleted: fields = [("kind", "deletion")]
             case .remarked(let by, let words, _, _):
                 fields = [("by", login(by)), ("kind", "teamNote"), ("text", text(words))]
             case .barred(let by, let isBarred):

@@ -1,16 +1,19 @@
 """`restore --until` keeps revoked access revoked, and newer credentials in force."""
 
+import contextlib
 import json
 import pathlib
 import signal
 
 import pytest
 from archives import Archive
-from driver.api import Api, request
+from company_sign_in import SETTINGS, Browser, set_up
+from driver.api import Api, ApiError, request
 from driver.authenticator import Authenticator
 from driver.configuration import write_secret
 from driver.waiting import wait_until
 from node_control import new_joiner
+from openid_provider import Provider
 from setup_folders import roundhouse
 
 PASSWORD, NEW_KEY = "hunter2hunter2", "5a" * 32
@@ -109,6 +112,33 @@ def test_revoked_access_is_carried_over(archive, case):
     assert permissions == ([["reply", "view"]] * 2 if is_undone else [["reply"]])
 
 
+def test_company_sign_in_gives_no_revoked_access_back(new_cluster, tmp_path):
+    def rules(*values):
+        return [{"value": value, "project": archive.desk.id, "permissions": ["reply"]}
+                for value in values]
+
+    def enters(person):
+        try:
+            return bool(Browser(provider, archive.node.url).enter(person))
+        except ApiError:
+            return False
+
+    archive = Archive(new_cluster, tmp_path / "backups", **SETTINGS)
+    with contextlib.closing(Provider()) as provider:
+        admin = set_up(archive.cluster, provider, claim="groups", rules=rules("staff", "agency"))
+        new_account(archive, "local")
+        target = archive.moment()
+        dismissed = provider.add(groups=["staff"])
+        account = Browser(provider, archive.node.url).enter(dismissed)
+        admin.post(f"/api/v1/agents/{account['id']}/archive")
+        admin.put("/api/v1/sso", {
+            "rules": rules("staff"), "passwords": False,
+            "emergencyAdmins": [admin.get("/api/v1/me")["agent"]["id"]]})
+        assert 'rule for "agency" lost reply' in archive.restore(target)
+        assert not enters(dismissed) and not enters(provider.add(groups=["agency"]))
+        assert enters(provider.add(groups=["staff"])) and not can_sign_in(archive, "local")
+
+
 def test_the_last_administrator_is_not_locked_out(archive):
     first = archive.admin.get("/api/v1/me")["agent"]["id"]
     target = archive.moment()
@@ -116,7 +146,7 @@ def test_the_last_administrator_is_not_locked_out(archive):
     successor.post(f"/api/v1/agents/{first}/archive")
     archive.destroy()
     said = archive.restore(target).split("Verdict: ")[1]
-    assert '"admin" was deactivated: UNDONE, because the cluster needs this administrator' in said
+    assert '"admin" was deactivated: UNDONE, because no administrator could' in said
     assert not works(archive.admin)
     assert signed_in(archive, "admin", archive.cluster.admin_password).get("/api/v1/agents")
 

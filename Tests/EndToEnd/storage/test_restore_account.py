@@ -108,6 +108,58 @@ def test_only_unanswered_requests_reach_the_agents_and_nobody_is_greeted_twice(a
     assert sorted(waiting) == sorted(map(str, (returning, new, followed_up, unsent)))
 
 
+def test_a_deleted_reply_is_no_answer_and_a_lifted_block_no_obstacle(archive):
+    blocked = archive.customer()
+    block = f"{archive.project}/customers/{blocked}/block"
+    archive.admin.post(block, {"blocked": True})
+    target = archive.moment()
+    archive.admin.post(block, {"blocked": False})
+    archive.desk.write(blocked, "Let me in")
+    misled = archive.customer("Where is it?")
+    answer(archive, misled, "Wrong chat")
+    session = archive.desk.session_of(misled)["id"]
+    reply = archive.admin.history(session)[-1]["ordinal"]
+    archive.desk.browser("Ana").send("DELETE", f"/api/v1/sessions/{session}/messages/{reply}")
+    archive.until("the deletion", lambda: archive.desk.session_of(misled)["waitingSince"])
+    assert "Carried over: 2 unanswered requests" in verdict(archive.restore(target))
+    assert (inbound(archive, blocked)[-1], inbound(archive, misled)) == (
+        "Let me in", ["Where is it?"])
+    assert account(archive)["customers"][1]["messages"][-1]["kind"] == "deletion"
+
+
+def test_a_second_attempt_knows_what_became_of_groups_requests(archive):
+    groups = answered, erased, waiting = [client_group(archive.desk) for _ in range(3)]
+    target = archive.moment()
+    for group, text in zip(groups, ("Answered", "Secret", "Waiting")):
+        group.write(new_person(archive.desk), text)
+    archive.restore(target)
+    archive.until("its backup", lambda: len(archive.backups()) == 2)
+    session = answered.session()
+    archive.desk.browser("Ana").post(
+        f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+    archive.admin.send(
+        "DELETE", f"{archive.project}/customers/{erased.session()['customer']['id']}")
+    assert "Carried over: 1 unanswered request," in verdict(archive.restore(target))
+    assert waiting.session() and len(archive.desk.exported()) == 1
+    assert [each["messages"][0]["text"] for each in account(archive)["customers"]] == [
+        "Answered", "Waiting"]
+
+
+def test_a_carried_message_is_not_announced_again(archive):
+    with contextlib.closing(Receiver()) as hook:
+        archive.admin.post(f"{archive.project}/hooks", {
+            "url": hook.url, "events": ["session.opened", "message.received"]})
+        target = archive.moment()
+        user = archive.customer()
+        archive.until("the events", lambda: len(hook.taken()) == 2)
+        wait_until("the reports", lambda: not metric(archive.node, "hook_deliveries_waiting"))
+        archive.restore(target)
+        archive.desk.write(user, "Anybody?")
+        archive.until("the next events", lambda: len(hook.taken()) >= 4)
+        wait_until("the reports", lambda: not metric(archive.node, "hook_deliveries_waiting"))
+        assert hook.events() == ["session.opened", "message.received"] * 2
+
+
 def test_a_request_passes_the_menu_and_survives_a_mistaken_deletion(archive):
     menus.publish(archive.admin, archive.desk.id, {"start": "main", "steps": [
         menus.buttons("main", "Choose", ("Hours", "hours")), menus.end("hours", "9 to 5")]})

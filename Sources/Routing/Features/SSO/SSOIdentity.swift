@@ -108,9 +108,6 @@ extension RoutingState {
         return .done(id: id.rawValue)
     }
 
-    /// Removes a link that a lost history has removed or replaced.
-    package mutating func unlinkAgain(_ id: AgentID) { storeSSO(nil, of: id) }
-
     mutating func storeSSO(_ identity: SSOIdentity?, of id: AgentID) {
         guard identity != features.sso.identities[id] else { return }
         features.sso.identities[id] = identity
