@@ -120,7 +120,8 @@ def test_a_deleted_reply_is_no_answer_and_a_lifted_block_no_obstacle(archive):
     session = archive.desk.session_of(misled)["id"]
     reply = archive.admin.history(session)[-1]["ordinal"]
     archive.desk.browser("Ana").send("DELETE", f"/api/v1/sessions/{session}/messages/{reply}")
-    archive.until("the deletion", lambda: archive.desk.session_of(misled)["waitingSince"])
+    archive.until("the deletion", lambda: archive.standin.chat(
+        archive.desk.bot, misled)[-1]["deleted"])
     assert "Carried over: 2 unanswered requests" in verdict(archive.restore(target))
     assert (inbound(archive, blocked)[-1], inbound(archive, misled)) == (
         "Let me in", ["Where is it?"])
