@@ -79,6 +79,8 @@ package struct LaterConversations {
             else { continue }
             let chat = listed(session, in: state)
             let key = Key(index: item.index, session: session.id, ordinal: row.minor)
+            // An item that no entry has added is an earlier restore's copy of a known one.
+            guard item.index == state.lastAppliedIndex || rows[chat]?[key] != nil else { continue }
             rows[chat, default: [:]][key] = (value, rows[chat]?[key]?.detail ?? detail)
             if customers[chat] == nil { describe(session, in: state) }
         }

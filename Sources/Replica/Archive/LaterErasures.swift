@@ -101,7 +101,7 @@ package struct LaterErasures {
         }
         for erasure in state.erasureList
         where erasure.parent == nil && requests[erasure.id] == nil
-            && target.erasure(erasure.id) == nil
+            && target.erasure(erasure.id) == nil && !repeatsTargets(erasure, in: state)
         {
             if let user = erasure.user {
                 requests[erasure.id] = Request(
@@ -110,6 +110,17 @@ package struct LaterErasures {
                 unidentified.append(erasure)
             }
         }
+    }
+
+    /// Whether an earlier restore repeated an erasure that the target already has. Issuing it once
+    /// more would erase what the customer has written since.
+    private func repeatsTargets(_ erasure: Erasure, in state: RoutingState) -> Bool {
+        let parts = state.erasureList.filter { $0.id == erasure.id || $0.parent == erasure.id }
+        let sessions = parts.compactMap {
+            state.latestSession(project: $0.project, user: $0.pseudonym)
+        }
+        return repetitions.contains(erasure.id) && !sessions.isEmpty
+            && sessions.allSatisfy { target.isErased($0) == true }
     }
 
     /// Each erased customer's last request.

@@ -146,6 +146,20 @@ def test_a_second_attempt_knows_what_became_of_groups_requests(archive):
         "Answered", "Waiting"]
 
 
+def test_an_earlier_restores_repetition_does_not_erase_a_returning_customer(archive):
+    user = archive.customer("Old")
+    early = archive.moment()
+    archive.admin.send("DELETE", f"{archive.project}/customers/{user}")
+    archive.until("the erasure ends", lambda: archive.admin.get(
+        f"{archive.project}/erasures")["items"][0]["finishedAt"])
+    archive.desk.write(user, "New")
+    late = archive.moment()
+    archive.restore(early)
+    archive.until("its backup", lambda: len(archive.backups()) == 2)
+    assert "erasures: 0 " in archive.restore(late)
+    assert inbound(archive, user) == ["New"]
+
+
 def test_a_carried_message_is_not_announced_again(archive):
     with contextlib.closing(Receiver()) as hook:
         archive.admin.post(f"{archive.project}/hooks", {
