@@ -2,6 +2,7 @@ import AdminCLI
 import Base
 import NodeRuntime
 import Server
+import Storage
 
 /// The commands about who takes part.
 extension Program {
@@ -70,6 +71,7 @@ extension Program {
 
     static func join(_ arguments: Arguments) throws -> Int32 {
         Allocator.tune()
+        IndexerPriority.useIdleClass()
         var source = source(file: arguments.options["config"], options: arguments.options)
         let usage = arguments.misuse
         guard !source.isEmpty else { throw usage }

@@ -3,6 +3,7 @@ import Base
 import Glibc
 import NodeRuntime
 import Server
+import Storage
 
 /// The command line. Exit codes are those of sysexits.h; docs/reference/cli.md lists them.
 enum Program {
@@ -72,6 +73,7 @@ enum Program {
             throw Arguments.Problem(description: "serve takes no positional arguments")
         }
         Allocator.tune()
+        IndexerPriority.useIdleClass()
         let source = source(file: arguments.options["config"], options: arguments.options)
         var configuration = try source.read()
         configuration.allowsMissingFounders = arguments.flags.contains("allow-missing-founders")

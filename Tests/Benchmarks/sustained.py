@@ -138,8 +138,8 @@ def attempt(rate: int, seconds: int) -> Run:
           concurrent.futures.ThreadPoolExecutor(1) as pool):
         own = seed(seeded.admin, [], {
             "name": "Probe", "botUsername": "probe_bot", "token": f"9{TOKEN}"})
-        probing = pool.submit(probe, run, cluster.nodes, seeded, own, stop)
         traffic = catchup.load(bench.a_follower(cluster), seeded, 0, rate=rate, seconds=seconds)
+        probing = pool.submit(probe, run, cluster.nodes, seeded, own, stop)
         try:
             watch(run, cluster.nodes, seconds)
         finally:

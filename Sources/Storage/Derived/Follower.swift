@@ -42,8 +42,7 @@ final class Follower: Sendable {
         var isClosing = false
     }
 
-    /// Favours the event loop and the writers three to one. With a higher value, they would spend
-    /// the indexers' share of a busy machine on ever smaller batches.
+    /// Favours the event loop and the writers three to one, unless `IndexerPriority` does more.
     private static let niceness: Int32 = 5
     /// How long it leaves a file alone that can't be read or written.
     private static let failurePause = Duration.seconds(5)
@@ -59,6 +58,7 @@ final class Follower: Sendable {
     ) {
         let news = news
         thread = Thread(name: name, niceness: Follower.niceness) {
+            IndexerPriority.apply()
             var (work, pace) = (work, pace)
             Follower.run(&work, &pace, saturation, news, onFailure)
         }

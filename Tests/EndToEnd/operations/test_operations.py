@@ -1,6 +1,7 @@
 """Logs, health, metrics, status, the configuration's errors, and what files must not contain."""
 
 import json
+import os
 import pathlib
 import re
 import subprocess
@@ -99,6 +100,16 @@ def test_a_node_tunes_the_allocator_unless_its_operator_has(new_cluster, given, 
     process = pathlib.Path(f"/proc/{node.pid()}")
     assert f"GLIBC_TUNABLES={wanted}".encode() in (process / "environ").read_bytes().split(b"\0")
     assert (process / "comm").read_text() == "roundhouse\n"
+
+
+def test_only_the_indexers_run_in_the_idle_class(cluster):
+    def idle_threads():
+        return {(thread / "comm").read_text().strip()
+                for thread in pathlib.Path(f"/proc/{cluster[1].pid()}/task").iterdir()
+                if os.sched_getscheduler(int(thread.name)) == os.SCHED_IDLE}
+
+    wait_until("the indexers have started", lambda: len(idle_threads()) >= 3)
+    assert idle_threads() == {"search", "reports", "journal"}
 
 
 def test_metrics_are_prometheus_text(cluster, new_desk):
