@@ -195,6 +195,10 @@ package struct LaterAccess {
             let isDone = history.issue(.updateAgent(id, by: nil, fields)).isDone
             if !isDone { change.result = .wouldLockOut }
         }
+        func allowTwoFactor() {
+            let needed = Command.security(.useRecoveryCode(.automatic, "")).level
+            if history.state.level < needed { history.issue(.raiseLevel(to: needed)) }
+        }
         switch (grant, value) {
         case (.account(let id), .suspended):
             let generation = history.state.ssoIdentity(of: id)?.generation ?? 0
@@ -221,8 +225,7 @@ package struct LaterAccess {
                 let new = secret(
                     factor?.sealedSecret ?? [], for: old?.sealedSecret ?? [], .twoFactor)
             else { return Change(grant: grant, result: .lacksKey) }
-            let needed = FeatureLevel.third
-            if history.state.level < needed { history.issue(.raiseLevel(to: needed)) }
+            allowTwoFactor()
             // This also keeps used codes from working again.
             history.state.replaceTwoFactor(of: id, with: factor, sealedSecret: new)
             if new == old?.sealedSecret, factor?.recoveryHashes == old?.recoveryHashes {
@@ -240,9 +243,8 @@ package struct LaterAccess {
         case (.passwords, .emergencyAdmins(let ids)):
             if !history.state.turnPasswordsOffAgain(except: ids) { change.result = .wouldLockOut }
         case (.optionalTwoFactor, nil):
-            guard history.state.requireTwoFactorAgain() else {
-                return Change(grant: grant, result: .undone)
-            }
+            allowTwoFactor()
+            history.state.requireTwoFactorAgain()
         case (.admission, .person(let person)):
             guard history.state.ssoSettings.provider?.issuer == person.issuer,
                 let account = refused[person]

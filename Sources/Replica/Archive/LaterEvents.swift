@@ -31,7 +31,7 @@ struct LaterEvents {
     private var queued: [HookID: [Int64: HookDelivery]] = [:]
     private var lastStanding: [Stream: News] = [:]
     private var overdue: Set<Stream> = []
-    /// The time of the last customer's message that each webhook has delivered. It delivers in order.
+    /// The time of the last customer's message that each webhook has delivered, in order.
     private var messagesThrough: [HookID: LogTime] = [:]
 
     /// Takes a command, with the rows that it has changed.

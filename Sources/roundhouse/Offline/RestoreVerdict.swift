@@ -48,7 +48,8 @@ struct RestoreVerdict {
             "Restored: \(count(projects, "project")) and \(count(state.sessionCount, "session")).")
         if !undone.isEmpty {
             lines.append(
-                "Undone, unless carried over: the messages of \(count(undone.customers, "customer")), "
+                "Undone, unless carried over: "
+                    + "the messages of \(count(undone.customers, "customer")), "
                     + "\(count(undone.outcomes, "outcome")) such as sales, and "
                     + "\(count(replay.changesAfter.count, "audited change")).")
         }

@@ -114,12 +114,10 @@ extension RoutingState {
         store(factor, of: id)
     }
 
-    /// Requires a second factor, as the lost history did. False if the level has none.
-    package mutating func requireTwoFactorAgain() -> Bool {
-        guard level >= .third else { return false }
+    /// Requires a second factor, as the lost history did.
+    package mutating func requireTwoFactorAgain() {
         twoFactors.isRequired = true
         draft.scalars.note(.twoFactorRequired)
-        return true
     }
 
     /// A version from the lost history must not pass a later compare-and-set. The other versions
