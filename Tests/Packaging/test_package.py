@@ -76,7 +76,7 @@ def test_root_owns_every_file_and_dpkg_owns_no_configuration_or_data(package):
     for line in output_of("dpkg-deb", "--contents", package).splitlines():
         mode, owner, _, _, _, path = line.split()[:6]
         assert owner == "root/root" and (path == "./" or path.startswith("./usr/")), line
-        regular = "-rwxr-xr-x" if path == "./usr/bin/roundhouse" else "-rw-r--r--"
+        regular = "-rwxr-xr-x" if path.startswith("./usr/bin/") else "-rw-r--r--"
         assert mode in ("drwxr-xr-x", "lrwxrwxrwx", regular), line
 
 

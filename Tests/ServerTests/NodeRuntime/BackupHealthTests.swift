@@ -20,7 +20,9 @@ import Testing
             version: "0.4.0", room: .ok, freeBytes: nil, isReady: true, elections: [])
         status.backup = BackupHealth(.unscheduled)
         #expect(SharedStatus(status.encoded)?.backup == status.backup)
-        let older = try #require(SharedStatus(Array(status.encoded.dropLast(2)))).backup
+        // Release 0.5.0 added two bytes here, and 0.6.0 three more.
+        #expect(SharedStatus(Array(status.encoded.dropLast(3)))?.backup == status.backup)
+        let older = try #require(SharedStatus(Array(status.encoded.dropLast(5)))).backup
         #expect(BackupHealth(members: [status.backup, older]).state == .unknown)
         let recent = BackupHealth(.recent, newest: 5)
         #expect(BackupHealth(members: [older, recent]) == recent)
