@@ -8839,7 +8839,7 @@ components:
           type: integer
           minimum: 0
           description: The current version of the resource. Present for `version_conflict`.
-        retryAfter: {type: integer, description: The seconds to wait. Present for `too_many_codes`.}
+        retryAfter: {type: integer, description: "The seconds to wait. Present for `too_many_codes`, and for `telegram` after a rate limit."}
         account: {type: string, description: 'The company account whose sign-in was refused, if it is known.'}
         omittedClaim:
           type: string
@@ -9786,7 +9786,7 @@ components:
             cause:
               type: string
               enum: [tokenRejected, otherBot, unreachable, rateLimited, refused, downloadFailed, otherPoller,
-                otherWebhook, noWebhook, webhookFailing, missingUpdates, notOpened, notPressed, interrupted]
+                otherWebhook, noWebhook, webhookFailing, missingUpdates, notOpened, notPressed, interrupted, frozen]
             text: {type: string, description: The cause and its remedy in English.}
             detail: {type: [string, 'null'], description: Telegram's description or the network error.}
         report: {type: string, description: The result as plain text for a bug report.}
@@ -12654,7 +12654,7 @@ components:
                 description: The kind of finding. Later releases may add codes; show `text` for an unknown one.
                 type: string
                 enum: [clocksAgree, logTimeAhead, logTimeBehind, clockAhead, clockBehind, more, bot, noToken,
-                  tokenRefused, otherBot, telegramUnavailable, webhook, noWebhook, foreignWebhook, otherAddress,
+                  tokenRefused, otherBot, botFrozen, telegramUnavailable, webhook, noWebhook, foreignWebhook, otherAddress,
                   updatesPending, webhookError, webhookNotChecked, polling, webhookBlocksPolling, pollingFails,
                   syncFails, missingUpdates, noLinks, linksWork, linkDisabled, linkExpired, linkToOtherBot,
                   linkToUnreadyProject, linkWithoutPool, staffed, staffedWithPools, noMembers, emptyPool, inScope,

@@ -21,13 +21,15 @@ package final class BotInquiries {
     /// What Telegram said of the bot and of the webhook.
     package typealias Answers = (
         bot: CheckupEvidence.Answer<Text>, webhook: CheckupEvidence.Answer<CheckupEvidence.Webhook>,
-        switches: CheckupEvidence.BotSwitches?
+        switches: CheckupEvidence.BotSwitches?, isRateLimited: Bool
     )
 
     private struct Inquiry {
         var bot: CheckupEvidence.Answer<Text>?
         var switches: CheckupEvidence.BotSwitches?
         var webhook: CheckupEvidence.Answer<CheckupEvidence.Webhook>?
+        /// Whether a call failed because of Telegram's rate limit.
+        var isRateLimited = false
         /// Those who wait; empty once their patience is over.
         var askers: [(Answers) -> Void] = []
         var timer: LoopTimer?
@@ -61,39 +63,46 @@ package final class BotInquiries {
         }
         let timer = loop.schedule(after: Limits.patience) { [weak self] in self?.answer(project) }
         inquiries[project] = Inquiry(askers: [completion], timer: timer)
-        client.call(.getMe, token: token) { [weak self] result in
-            let answer = BotInquiries.read(result) { BotIdentity($0)?.username }
-            self?.took(project) {
-                guard case .told(let bot) = BotInquiries.read(result, BotIdentity.init) else {
-                    return
-                }
-                $0.switches = CheckupEvidence.BotSwitches(
-                    connectsToAccounts: bot.canConnectToBusiness, joinsGroups: bot.canJoinGroups,
-                    hasPrivacyMode: !bot.canReadAllGroupMessages)
-            }
-            guard case .told = answer else {
+        identify(token: token) { [weak self] result in
+            let answer = self?.note(result.map(\.username), of: project)
+            guard case .success(let bot) = result else {
                 self?.took(project) { $0.bot = answer }
                 return
             }
+            self?.inquiries[project]?.switches = CheckupEvidence.BotSwitches(
+                connectsToAccounts: bot.canConnectToBusiness, joinsGroups: bot.canJoinGroups,
+                hasPrivacyMode: !bot.canReadAllGroupMessages)
             self?.inquiries[project]?.timer?.reschedule(after: Limits.patience)
             // The Bot API answers `getMe` from memory, even when it has lost the data centre.
             self?.client.probeDataCentre(token: token) { failure in
                 self?.took(project) { $0.bot = failure.map { .silent(Self.shown($0)) } ?? answer }
             }
         }
-        client.call(.getWebhookInfo, token: token) { [weak self] result in
-            let answer = BotInquiries.read(result) {
-                WebhookInfo($0).map { BotInquiries.webhook($0, needed: needed) }
-            }
+        client.call(.getWebhookInfo, token: token) { [weak self] response in
+            let result = BotInquiries.read(response, WebhookInfo.init)
+            let answer = self?.note(result.map { Self.webhook($0, needed: needed) }, of: project)
             self?.took(project) { $0.webhook = answer }
         }
     }
 
     /// Asks which bot a token belongs to.
     package func identify(
-        token: Text, completion: @escaping (CheckupEvidence.Answer<BotIdentity>) -> Void
+        token: Text, completion: @escaping (Result<BotIdentity, BotCallFailure>) -> Void
     ) {
         client.call(.getMe, token: token) { completion(BotInquiries.read($0, BotIdentity.init)) }
+    }
+
+    /// Notes a rate limit, and returns the call's result as evidence for the checkup.
+    private func note<Value>(
+        _ result: Result<Value, BotCallFailure>, of project: ProjectID
+    ) -> CheckupEvidence.Answer<Value> {
+        switch result {
+        case .success(let value): return .told(value)
+        case .failure(let error):
+            let (cause, reason) = (error.failure.cause, error.failure.reason)
+            if cause == .rateLimited { inquiries[project]?.isRateLimited = true }
+            return cause == .unauthorized ? .refused(reason) : .silent(reason)
+        }
     }
 
     private func took(_ project: ProjectID, _ change: (inout Inquiry) -> Void) {
@@ -118,27 +127,18 @@ package final class BotInquiries {
         let reason = Text("no response for \(seconds) seconds or more")
         return (
             bot: inquiry.bot ?? .silent(reason), webhook: inquiry.webhook ?? .silent(reason),
-            switches: inquiry.switches
+            switches: inquiry.switches, isRateLimited: inquiry.isRateLimited
         )
     }
 
     private static func read<Value>(
         _ result: Result<HTTPResponse, BotClient.Failure>, _ value: (JSONValue) -> Value?
-    ) -> CheckupEvidence.Answer<Value> {
-        switch result {
-        case .failure(.notSent(let reason)), .failure(.lost(let reason)):
-            return .silent(shown(Text(reason)))
-        case .success(let response):
-            switch response.botAnswer {
-            case .ok(let result):
-                return value(result).map { .told($0) }
-                    ?? .silent("the Bot API response has an unexpected format")
-            case .retryAfter(_, let reason), .unavailable(let reason):
-                return .silent(shown(reason))
-            case .failed(let failure):
-                return failure.blocksBot
-                    ? .refused(shown(failure.description)) : .silent(shown(failure.description))
+    ) -> Result<Value, BotCallFailure> {
+        BotCallFailure.check(result).flatMap { response in
+            guard case .ok(let json) = response.botAnswer, let value = value(json) else {
+                return .failure(.malformed)
             }
+            return .success(value)
         }
     }
 

@@ -46,6 +46,7 @@ struct CodedFinding {
         case .tokenRefused(let reason): Self("tokenRefused", .init(reason: reason.string))
         case .otherBot(let username, let expected):
             Self("otherBot", .init(username: username.string, expected: [expected.string]))
+        case .frozen: Self("botFrozen")
         case .silent(let reason): Self("telegramUnavailable", .init(reason: reason.string))
         case .webhook(let url, let pending):
             Self("webhook", .init(count: Int(clamping: pending), url: url.string))

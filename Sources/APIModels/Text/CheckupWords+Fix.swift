@@ -23,6 +23,7 @@ extension CheckupWords {
         case .noToken, .tokenRefused, .webhookNotAsked: "\(Self.newToken)."
         case .otherBot:
             "In the project settings, correct either the bot token or the bot username."
+        case .frozen: "Contact Telegram's support, and then send the failed replies again."
         case .silent:
             "Run the checkup again in a minute. If Telegram still does not respond, ask an "
                 + "operator to check the connection to the Bot API."
@@ -33,7 +34,9 @@ extension CheckupWords {
             "If this URL belongs to a load balancer or proxy, set it as public.url on the nodes. "
                 + "Otherwise, register the webhook again."
         case .updatesWait, .webhookError(_, _, isRecent: true):
-            "Check that Telegram can reach the webhook URL over HTTPS with a valid certificate."
+            "Check that Telegram can reach the webhook URL over HTTPS with a valid certificate. "
+                + "If the error is 401 Unauthorized, Telegram has the wrong secret: register the "
+                + "webhook again."
         case .webhookBlocksPolling: IntakeFailure.Cause.webhookActive.advice
         case .pollingFails(let failure), .syncFails(let failure): failure.cause.advice
         case .missingUpdates where Checkup.Finding.telegram(finding).verdict != .ok:

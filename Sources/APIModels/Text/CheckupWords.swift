@@ -71,6 +71,7 @@ package struct CheckupWords {
         case .tokenRefused(let reason): "Telegram rejected the bot token: \(reason)."
         case .otherBot(let username, let expected):
             "The bot token belongs to @\(username), but the project's bot username is @\(expected)."
+        case .frozen: "Telegram has frozen the bot, and refuses its messages."
         case .silent(let reason): "The request to Telegram failed: \(reason)."
         case .webhook(let url, let pending):
             "Telegram delivers updates to \(url); \(count(Int(clamping: pending), "update")) "

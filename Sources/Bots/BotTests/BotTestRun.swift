@@ -198,7 +198,7 @@ private final class BotTestRun {
     }
 
     private func fail(_ error: BotCallFailure) {
-        end(.init(.init(error.failure.cause), error.failure.reason))
+        end(.init(error.isBotFrozen ? .frozen : .init(error.failure.cause), error.failure.reason))
     }
 }
 

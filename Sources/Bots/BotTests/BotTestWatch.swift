@@ -100,7 +100,8 @@ package final class BotTestWatch: Job {
             case (.refused(let reason), _), (_, .refused(let reason)):
                 completion(.certain(.init(.tokenRejected, reason)))
             case (.silent(let reason), _), (_, .silent(let reason)):
-                let failure = BotTest.Failure(.unreachable, reason)
+                let failure = BotTest.Failure(
+                    answers.isRateLimited ? .rateLimited : .unreachable, reason)
                 completion(isFirstLook ? .certain(failure) : .temporary(failure))
             case (.noToken, _), (_, .noToken): completion(.certain(.init(.tokenRejected)))
             case (.told(let name), .told(let webhook)):

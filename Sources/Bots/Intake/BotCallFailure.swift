@@ -16,6 +16,8 @@ package struct BotCallFailure: Error {
     package private(set) var hint: String?
     /// False if the call certainly left the bot's webhook as it was.
     package private(set) var mayHaveEffect = false
+    /// Whether Telegram refused the call because it has frozen the bot.
+    private(set) var isBotFrozen = false
 
     init(_ cause: IntakeFailure.Cause, _ reason: Text) {
         var reason = BotToken.redacted(reason)
@@ -55,6 +57,7 @@ package struct BotCallFailure: Error {
             case .unavailable(let reason): failure = .init(.unavailable, reason)
             case .failed(let refusal):
                 failure = .init(cause(of: refusal), refusal.description)
+                failure.isBotFrozen = refusal.isBotFrozen
                 if refusal.blocksBot { return .failure(failure) }
             }
         }

@@ -25,7 +25,8 @@ struct CheckupHandlers: Handlers {
     private func inquire(_ project: Project, _ call: APICall) {
         guard let token = secrets.botToken(of: project) else {
             return respondCheckup(
-                project.id, (bot: .noToken, webhook: .noToken, switches: nil), call)
+                project.id, (bot: .noToken, webhook: .noToken, switches: nil, isRateLimited: false),
+                call)
         }
         botInquiries.ask(
             about: project.id, token: token, needed: state.neededUpdateKinds(of: project.id)

@@ -89,7 +89,11 @@ def test_from_the_printed_link_to_a_message_by_polling(node, visit, standin):
     press(page, "Check token")
     expect(page.locator(".setup .said")).to_contain_text("Telegram does not accept this token")
     assert admin.get("/api/v1/projects")["items"] == []
+    standin.post("/standin/bots/acme_bot/faults", {
+        "method": "getMe", "effect": "fail", "code": 429, "retry_after": 120, "count": 1})
     page.get_by_label("Bot token").fill(token)
+    press(page, "Check token")
+    expect(page.locator(".setup .said")).to_contain_text("Try again in 2 min")
     press(page, "Check token")
     expect(page.get_by_label("Project name")).to_have_value("Acme")
     press(page, "Create project")

@@ -64,7 +64,7 @@ def test_a_reply_that_waits_for_the_limit_says_so(inbox: Inbox) -> None:
     read_session(page, "Northwind")
     group.use_up_limit(50)
     send(page, "One moment")
-    expect(page.locator(".message.ours .aftermath")).to_contain_text("will be sent at about")
+    expect(page.locator(".message.ours .aftermath")).to_contain_text("will be sent after")
     expect(page.get_by_role("button", name="Send", exact=True)).to_be_enabled()
 
 

@@ -30,6 +30,18 @@ def test_telegram_names_the_bot_or_rejects_the_token(new_cluster, standin):
         assert manager.attempt("POST", CHECK, {"token": TOKEN, **more}).status == 403
 
 
+def test_a_rate_limit_says_how_long_to_wait(new_cluster):
+    cluster = new_cluster(nodes=1, own_telegram=True)
+    cluster.standin.post("/standin/bots", {"token": TOKEN, "username": "limited_bot"})
+    cluster.standin.post("/standin/bots/limited_bot/faults", {
+        "method": "getMe", "effect": "fail", "code": 429, "retry_after": 90})
+    answer = administrator(cluster[1].url, cluster.admin_password).attempt(
+        "POST", CHECK, {"token": TOKEN})
+    problem = answer.json()
+    assert (answer.status, problem["code"], problem["retryAfter"]) == (502, "telegram", 90)
+    assert problem["hint"] == "Wait 90 seconds, then try again."
+
+
 def test_an_unreachable_telegram_is_no_verdict_on_the_token(new_cluster):
     cluster = new_cluster(nodes=1)
     answer = administrator(cluster[1].url, cluster.admin_password).attempt(

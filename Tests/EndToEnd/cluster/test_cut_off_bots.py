@@ -1,5 +1,7 @@
 """The leader finds out why a bot cannot receive or send, and every node reports it."""
 
+import json
+
 import pytest
 from driver.waiting import free_ports, wait_until
 from intake import Intake
@@ -82,9 +84,11 @@ def test_a_frozen_bot_is_reported_until_a_message_is_accepted(new_bot):
     ana.post(f"{path}/reply", {"text": "Hello"})
     [problem] = wait_causes(bot, "frozen")
     assert (problem["stopsReceiving"], problem["stopsSending"]) == (False, True)
+    assert "botFrozen" in json.dumps(bot.admin.get(f"{bot.path}/checkup"))
     bot.recover()
     ana.post(f"{path}/reply", {"text": "Hello again"})
     wait_causes(bot)
+    assert "botFrozen" not in json.dumps(bot.admin.get(f"{bot.path}/checkup"))
 
 
 def test_a_limited_authorisation_is_reported_without_any_traffic(new_bot):

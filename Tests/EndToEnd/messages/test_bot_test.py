@@ -224,6 +224,10 @@ def test_other_faults_of_the_connection_are_named(cluster):
     trip.begin()
     assert trip.failure() == ("connection", "unreachable")
     trip.recover()
+    trip.fail("getMe", 429, retry_after=30)
+    trip.begin()
+    assert trip.failure() == ("connection", "rateLimited")
+    trip.recover()
     trip.revoke()
     trip.begin()
     assert trip.failure() == ("connection", "tokenRejected")
@@ -244,6 +248,14 @@ def test_a_failed_call_is_named_without_secrets(cluster, method, code, more, exp
     assert trip.failure() == expected
     detail = "Too Many Requests: retry after 60" if code == 429 else "No *** at /bot***"
     assert trip.latest()["report"].endswith(f"Detail: {detail}")
+
+
+def test_a_frozen_bot_is_named(cluster):
+    trip = Trip(cluster)
+    trip.fail("sendMessage", 400, description="Bad Request: FROZEN_METHOD_INVALID")
+    trip.begin()
+    trip.open()
+    assert trip.failure() == ("text", "frozen")
 
 
 def test_a_short_rate_limit_is_waited_for_and_a_silent_telegram_is_not(cluster):

@@ -45,6 +45,8 @@ extension Checkup {
         case tokenRefused(reason: Text)
         /// The token is of another bot than the project says.
         case otherBot(username: Text, expected: Text)
+        /// Telegram has frozen the bot, and refuses its messages.
+        case frozen
         /// Telegram did not answer; why.
         case silent(reason: Text)
         /// Telegram delivers here; so many updates wait.
@@ -76,7 +78,7 @@ extension Checkup {
             switch self {
             case .bot, .webhook, .webhookError(_, _, isRecent: false): .ok
             case .polling: .ok
-            case .webhookBlocksPolling: .problem
+            case .webhookBlocksPolling, .frozen: .problem
             case .syncFails: .warning
             case .pollingFails(let failure): failure.cause == .rateLimited ? .warning : .problem
             // Telegram's default list lacks only reactions.

@@ -9,7 +9,9 @@ extension RoutingState {
         case .refused(let reason): return [.tokenRefused(reason: reason)]
         case .silent(let reason): return [.silent(reason: reason)]
         case .told(let username) where username.lowercased == expected.lowercased:
-            return [.bot(username: username)]
+            // Only a refused message reveals that a bot is frozen.
+            let isFrozen = botProblems(of: rooms[slot].project.id).contains { $0.cause == .frozen }
+            return [.bot(username: username)] + (isFrozen ? [.frozen] : [])
         case .told(let username): return [.otherBot(username: username, expected: expected)]
         }
     }

@@ -19,7 +19,7 @@ public struct BotTest: Hashable, Sendable {
     public enum Cause: UInt8, Sendable {
         case tokenRejected, otherBot, unreachable, rateLimited, refused, downloadFailed
         case otherPoller, otherWebhook, noWebhook, webhookFailing, missingUpdates
-        case notOpened, notPressed, interrupted
+        case notOpened, notPressed, interrupted, frozen
     }
 
     /// The failure of a step.

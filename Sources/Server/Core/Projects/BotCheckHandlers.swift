@@ -34,19 +34,15 @@ struct BotCheckHandlers: Handlers {
             throw Self.invalidToken("The text contains no bot token.", .format)
         }
         try call.hold(quota)
-        botInquiries.identify(token: token) { answer in
-            switch answer {
-            case .told(let bot):
+        botInquiries.identify(token: token) { result in
+            switch result {
+            case .success(let bot):
                 call.respond(
                     Bot(id: "\(bot.id)", username: bot.username.string, name: bot.name.string))
-            case .refused, .noToken:
+            case .failure(let error) where error.failure.cause == .unauthorized:
                 call.respond(Self.invalidToken("Telegram rejected the bot token.", .reference))
-            case .silent(let reason):
-                call.respond(
-                    Problem(
-                        502, "telegram", "Telegram request failed",
-                        detail: "The token could not be checked: \(reason).",
-                        hint: "Check the node's connection to Telegram, then try again."))
+            case .failure(let error):
+                call.respond(error.problem(note: "The token could not be checked."))
             }
         }
     }

@@ -8,10 +8,12 @@ extension BotCallFailure {
         let wait = "Wait \(retryAfter) second\(retryAfter == 1 ? "" : "s"), then try again."
         let reason = failure.reason.string
         let sentence = reason.prefix(1).uppercased() + reason.dropFirst() + "."
-        return Problem(
+        var problem = Problem(
             502, "telegram", "Telegram request failed",
             detail: note.map { "\(sentence) \($0)" } ?? sentence,
             hint: hint ?? (failure.cause == .rateLimited ? wait : failure.cause.advice))
+        if failure.cause == .rateLimited { problem.retryAfter = Int64(retryAfter) }
+        return problem
     }
 }
 

@@ -75,6 +75,7 @@ extension BotTest.Cause {
         case .unreachable:
             "Telegram is unreachable or failing. Check the node's network and proxy, or try later."
         case .rateLimited: "Telegram is limiting this bot's rate. Try again later."
+        case .frozen: "Telegram has frozen the bot. Contact Telegram's support."
         case .refused:
             "Telegram refused the request. If you have blocked the bot, unblock it. Otherwise, "
                 + "report this result as a bug."
@@ -92,7 +93,8 @@ extension BotTest.Cause {
                 + "switch to long polling."
         case .webhookFailing:
             "Telegram cannot deliver to the webhook. Check its address, certificate and firewall, "
-                + "or switch to long polling."
+                + "or switch to long polling. If the error is 401 Unauthorized, Telegram has the "
+                + "wrong secret: register the webhook again."
         case .missingUpdates:
             "The webhook is not subscribed to messages or button presses. Register it again."
         case .notOpened:

@@ -8,6 +8,7 @@ import { pill } from '../page.js';
 import { call, post } from '../../lib/api.js';
 import { field } from '../../lib/dialog.js';
 import { face, h } from '../../lib/dom.js';
+import { duration } from '../../lib/format.js';
 import { parts, t } from '../../lib/i18n.js';
 import { alertOf } from '../../lib/notice.js';
 import { readMe } from '../../state/load.js';
@@ -15,6 +16,10 @@ import { state } from '../../state/store.js';
 
 const botCard = (name, username, status) => h('div.setup-bot', face(name, username),
     h('div', h('p.title', name), h('p.hint', `@${username}`)), pill(status, 'good'));
+
+/** Why Telegram gave no verdict on a token. */
+const whyUnchecked = ({ body: { retryAfter } }) => (retryAfter === undefined
+    ? t('setup.bot.unreachable') : t('setup.bot.limited', { duration: duration(retryAfter) }));
 
 /** Asks for the token, or shows the bot of a project that exists already. */
 export function botStep(project) {
@@ -61,7 +66,7 @@ function tokenForm() {
             if (token.value === typed && !sayTaken(data, said)) checked = data;
         } catch (problem) {
             if (problem.code === 'invalid_token') said.textContent = t('setup.bot.rejected');
-            else if (problem.code === 'telegram') said.textContent = t('setup.bot.unreachable');
+            else if (problem.code === 'telegram') said.textContent = whyUnchecked(problem);
             else throw problem;
             token.select();
         } finally {
