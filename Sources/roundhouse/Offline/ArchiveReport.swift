@@ -77,7 +77,7 @@ struct ArchiveReport {
         let actor = line.actor.map { id in
             replay.restored.state.routing.agent(id).map { quoted($0.login) } ?? "agent \(id)"
         }
-        var fields = line.changes.prefix(Self.maxFields).map { change in
+        var fields = line.readableChanges.prefix(Self.maxFields).map { change in
             let isDuration = change.field.string.hasSuffix("Seconds")
             let sides = change.before.isEmpty ? [change.after] : [change.before, change.after]
             let values = sides.map { value -> String in

@@ -153,7 +153,7 @@ struct UndoneAccount {
 
     private func describe(_ change: ArchiveReplay.Change) -> JSONValue {
         let line = change.line
-        let fields = line.changes.map {
+        let fields = line.readableChanges.map {
             object([
                 ("field", text($0.field)), ("before", text($0.before)), ("after", text($0.after)),
                 ("isSecret", $0.isSecret ? true : nil),

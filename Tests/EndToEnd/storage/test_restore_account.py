@@ -77,6 +77,19 @@ def test_the_account_lists_messages_sales_and_changes_but_no_erased_customer(arc
     assert "Invoice?" in history and "Secret" not in history
 
 
+def test_the_account_names_scopes_and_events(archive):
+    target = archive.moment()
+    archive.admin.post("/api/v1/tokens", {"name": "CRM", "scopes": ["read", "manage"]})
+    archive.admin.post(f"{archive.project}/hooks", {
+        "url": "http://127.0.0.1:9/", "events": ["session.assigned", "session.completed"]})
+    said = archive.restore(target)
+    values = {field["field"]: field.get("after")
+              for change in account(archive)["changes"] for field in change["changes"]}
+    assert (values["scopes"], values["events"]) == (
+        "read manage", "session.assigned session.completed")
+    assert 'scopes "read manage"' in said
+
+
 def test_only_unanswered_requests_reach_the_agents_and_nobody_is_greeted_twice(archive):
     desk = archive.desk
     archive.admin.put(f"{archive.project}/desk", {"welcome": "Welcome"})
