@@ -43,3 +43,5 @@ def test_the_site_is_served_only_while_it_has_the_nodes_version(new_cluster, sit
     (site / "version.txt").write_text("9.9.9\n")
     wait_until("another version is not served", lambda: get("/guides/").status == 404)
     assert "manual" not in admin.get("/api/v1/me")
+    cluster.settle()
+    assert cluster[1].log.read_text().count("the manual of this version is missing") == 2

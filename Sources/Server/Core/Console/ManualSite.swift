@@ -49,8 +49,14 @@ final class ManualSite {
             return lastCheck.isAvailable
         }
         let version = try? String(contentsOfFile: directory + "/version.txt", encoding: .utf8)
-        lastCheck = (now, version?.unpadded == Roundhouse.version)
-        return lastCheck!.isAvailable
+        let isAvailable = version?.unpadded == Roundhouse.version
+        if !isAvailable, lastCheck?.isAvailable != false {
+            context.log.info(
+                "the console has no Help links, because the manual of this version is missing",
+                ["manualDirectory": .text(directory)])
+        }
+        lastCheck = (now, isAvailable)
+        return isAvailable
     }
 
     /// Responds to a GET of a path in the site. Returns false for any other path.
