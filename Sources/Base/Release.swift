@@ -3,7 +3,7 @@ public enum Roundhouse {
     /// The release.
     public static let version = "0.6.0"
     /// The release's date, for the man page.
-    package static let date = "2027-01-04"
+    package static let date = "2027-01-08"
     /// The exit code of a release that is too old for its cluster: of sysexits.h, a protocol that
     /// does not fit.
     package static let outdatedCode: Int32 = 76
