@@ -11,7 +11,8 @@ extension Replica {
         public var send: [(to: NodeID, frame: [UInt8])] = []
         /// Requests that ended.
         public var answers: [(request: RequestID, answer: Answer)] = []
-        /// Row changes of the entries applied now, in order; belong together with `mark`.
+        /// Row changes of the entries applied now, in order; belong together with `mark`. Those
+        /// that `RowCoalescer` has dropped are superseded by another change in the list.
         public var rows: [RowChange] = []
         /// What consoles and the sender should look at, with the entry that did it.
         public var events: [(index: LogIndex, event: Event)] = []

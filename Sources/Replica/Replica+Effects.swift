@@ -101,8 +101,8 @@ extension Replica {
     private mutating func apply(_ entries: [Entry], into effects: inout Effects) {
         guard !entries.isEmpty else { return }
         var digest = Digest64(mark.digest)
-        // What a message that opens a session makes.
-        applied.rows.reserveCapacity(5 * entries.count)
+        // What a message that opens a session makes, besides the rows that are coalesced.
+        applied.rows.reserveCapacity(2 * entries.count + 16)
         effects.events.reserveCapacity(3 * entries.count)
         for entry in entries {
             if entry.kind == .command {
@@ -158,6 +158,7 @@ extension Replica {
         let outcome = state.apply(
             command, payload, at: entry.index, time: appliedTime, into: &applied)
         for place in earlier..<applied.rows.count { digest.absorb(applied.rows[place]) }
+        coalescer.coalesce(&applied.rows, from: earlier)
         for event in applied.events { effects.events.append((entry.index, event)) }
         if payload.client == incarnation, let request = pending.remove(payload.sequence) {
             lastProgress = now

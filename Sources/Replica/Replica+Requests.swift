@@ -121,7 +121,7 @@ extension Replica {
                 sequence: one.sequence, settledBelow: forward.settledBelow,
                 command: one.command)
             // What can't be read would stop every node when it is applied.
-            if let what = unreadable(payload) {
+            if let what = Self.unreadable(payload, at: limits.newestLevel) {
                 notices.append(.badFrame(from: peer, "invalid forwarded command: \(what)"))
                 refused.append(.init(sequence: one.sequence, why: .malformed))
                 continue
@@ -145,7 +145,7 @@ extension Replica {
     }
 
     /// What is wrong with another node's request, as the entry that it would be; nil if nothing is.
-    private func unreadable(_ payload: [UInt8]) -> String? {
+    private static func unreadable(_ payload: [UInt8], at newest: FeatureLevel) -> String? {
         var reader = ByteReader(payload)
         do throws(WireError) {
             let header = try EntryPayload(from: &reader)
@@ -159,8 +159,7 @@ extension Replica {
             try reader.expectEnd()
             if case .raiseLevel = command { return "only the leader raises the feature level" }
             if case .resetTime = command { return "only the leader resets log time" }
-            return command.isKnown(at: limits.newestLevel)
-                ? nil : "unsupported feature level \(command.level)"
+            return command.isKnown(at: newest) ? nil : "unsupported feature level \(command.level)"
         } catch {
             return error.description
         }

@@ -93,6 +93,7 @@ public struct Replica: Sendable {
     var notices: [Notice] = []
     var outgoing: [(to: NodeID, message: PeerMessage)] = []
     var applied = Applied()
+    var coalescer = RowCoalescer()
 
     /// Who wants a read confirmed.
     struct ReadOrigin: Sendable {

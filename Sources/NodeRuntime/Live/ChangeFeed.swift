@@ -289,18 +289,13 @@ final class ChangeFeed {
     ) -> [SightWatch.Departure] {
         let lookedAt = lookedAt
         self.lookedAt = state.entryTime
-        // A closure that captured `state` would copy it.
-        return sights.look(
-            at: events, standing: { id in node.read { $0.standing(of: id) } },
-            mayHaveMoved: { id in
-                node.read { state in
-                    if state.standing(of: id)?.state == .bot { return true }
-                    guard let session = state.session(id),
-                        let since = session.completedAt ?? session.assignedAt
-                    else { return state.isEvicted(id) }
-                    return since >= lookedAt
-                }
-            })
+        return sights.look(at: events, in: state) { id, state in
+            if state.standing(of: id)?.state == .bot { return true }
+            guard let session = state.session(id),
+                let since = session.completedAt ?? session.assignedAt
+            else { return state.isEvicted(id) }
+            return since >= lookedAt
+        }
     }
 
     private func beginPeriod() {

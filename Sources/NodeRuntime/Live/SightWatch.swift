@@ -39,12 +39,11 @@ struct SightWatch {
     private var completed: [SessionID: LogIndex] = [:]
 
     /// Looks at sessions that changed, once for each turn: nothing can be read in between. Gives
-    /// those that are no more for whom they were. `standing` asks `RoutingState`, which would be
-    /// copied on its way here. `mayHaveMoved` is asked about sessions whose audience is not known.
+    /// those that are no more for whom they were. `mayHaveMoved` is asked about sessions whose
+    /// audience is not known. It is given the state, which a capture would copy.
     mutating func look(
-        at events: [(index: LogIndex, event: Event)],
-        standing: (SessionID) -> (state: Session.State, agent: AgentID?)?,
-        mayHaveMoved: (SessionID) -> Bool = { _ in true }
+        at events: [(index: LogIndex, event: Event)], in routing: RoutingState,
+        mayHaveMoved: (SessionID, RoutingState) -> Bool = { _, _ in true }
     ) -> [Departure] {
         var found: [Departure] = []
         for (index, event) in events {
@@ -53,7 +52,9 @@ struct SightWatch {
                 guard let known = audiences.removeValue(forKey: id) else { continue }
                 found.append(Departure(session: id, from: known))
             }
-            guard case .sessionChanged(let id) = event, let (state, agent) = standing(id) else {
+            guard case .sessionChanged(let id) = event,
+                let (state, agent) = routing.standing(of: id)
+            else {
                 continue
             }
             let now = Audience(of: state, agent)
@@ -61,7 +62,7 @@ struct SightWatch {
             completed[id] = state == .completed ? index : nil
             // A session is named by the entry that opened it: nobody saw it before.
             let isNew = index.rawValue == UInt64(bitPattern: id.rawValue)
-            let before = known ?? (isNew || !mayHaveMoved(id) ? now : .everyone)
+            let before = known ?? (isNew || !mayHaveMoved(id, routing) ? now : .everyone)
             guard before != now else { continue }
             found.append(Departure(session: id, from: before))
         }

@@ -54,8 +54,7 @@ import Wire
         mutating func look(
             at events: [(index: LogIndex, event: Event)]
         ) -> [SightWatch.Audience] {
-            let state = state
-            return watch.look(at: events) { state.standing(of: $0) }.map(\.from)
+            watch.look(at: events, in: state).map(\.from)
         }
         var events: [(index: LogIndex, event: Event)] {
             applied.events.map { (LogIndex(UInt64(index)), $0) }

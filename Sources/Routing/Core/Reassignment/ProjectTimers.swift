@@ -40,17 +40,23 @@ struct ProjectTimers: Equatable, Sendable {
         }
     }
 
-    /// What the index knows about a session.
+    /// What the index knows about a session. Every waiting customer has an entry, so it holds only
+    /// the parts from which `forEachTimer` builds the timers.
     private struct Entry: Equatable, Sendable {
         var agent: AgentID
-        /// Nil unless the customer waits or the session is on hold. The timers for a reply are
-        /// copies of it.
-        var absence: Running?
-        var hasFirstReply = false
-        var hasOverdue = false
-        var opening: Running?
+        var pausedStart: LogTime
         /// The start of the timers for a reply.
         var start: Int64
+        var absenceStart: Int64 = 0
+        var openStart: Int64 = 0
+        /// Nil unless the customer waits or the session is on hold.
+        var absence: TimerPolicy.Timer?
+        /// For the absence and the timers for a reply.
+        var isAlerted = false
+        var hasFirstReply = false
+        var hasOverdue = false
+        var hasOpening = false
+        var isOpeningAlerted = false
     }
 
     /// A session's place and kind in `late`. Few have one, and it would make entries slow to copy.
@@ -106,12 +112,14 @@ struct ProjectTimers: Equatable, Sendable {
         let (old, new) = (entries[session.id], Self.entry(of: session))
         guard old != new else { return (nil, nil) }
         if let old {
-            Self.forEachTimer(of: old) { running[old.agent]!.remove($0) }
+            Self.forEachTimer(of: old, session.id) { running[old.agent]!.remove($0) }
             if running[old.agent]!.isEmpty { running[old.agent] = nil }
         }
         entries[session.id] = new
         if let new {
-            Self.forEachTimer(of: new) { running[new.agent, default: OrderedSet()].insert($0) }
+            Self.forEachTimer(of: new, session.id) {
+                running[new.agent, default: OrderedSet()].insert($0)
+            }
         }
         return (agentIfDue(old), agentIfDue(new))
     }
@@ -128,8 +136,8 @@ struct ProjectTimers: Equatable, Sendable {
     @inline(__always) private func agentIfDue(_ entry: Entry?) -> AgentID? {
         guard let entry else { return nil }
         let isPlain =
-            entry.absence?.timer == .absence && !entry.hasFirstReply && !entry.hasOverdue
-            && entry.opening == nil
+            entry.absence == .absence && !entry.hasFirstReply && !entry.hasOverdue
+            && !entry.hasOpening
         return isPlain && attendance(of: entry.agent).absentSince == nil ? nil : entry.agent
     }
 
@@ -184,18 +192,19 @@ struct ProjectTimers: Equatable, Sendable {
         guard let agent = session.owner,
             waits || session.timer.openStart != nil || session.timer.isOnHold
         else { return nil }
-        var timer = Running(
-            timer: .unopened, isAlerted: session.isAlerted, start: session.timer.openStart ?? 0,
-            pausedStart: session.timer.pausedStart ?? LogTime(milliseconds: 0), session: session.id)
-        var entry = Entry(agent: agent, start: session.timer.start)
-        if session.timer.openStart != nil { entry.opening = timer }
+        var entry = Entry(
+            agent: agent, pausedStart: session.timer.pausedStart ?? LogTime(milliseconds: 0),
+            start: session.timer.start)
+        if let start = session.timer.openStart {
+            (entry.hasOpening, entry.openStart) = (true, start)
+            entry.isOpeningAlerted = session.isAlerted
+        }
         guard waits || session.timer.isOnHold else { return entry }
         // The agent's return ends a hold also while nobody waits, but then no alert is due.
-        if !waits { timer.isAlerted = true }
-        timer.start = session.timer.warnedAt ?? session.timer.start
-        timer.timer =
+        entry.isAlerted = session.isAlerted || !waits
+        entry.absenceStart = session.timer.warnedAt ?? session.timer.start
+        entry.absence =
             session.timer.isOnHold ? .onHold : session.timer.warnedAt == nil ? .absence : .warned
-        entry.absence = timer
         if waits, session.timer.expired == nil, !session.timer.isOutOfMoves {
             entry.hasFirstReply = session.awaitsFirstReply && !session.timer.isOnHold
             entry.hasOverdue = session.isOverdue
@@ -203,9 +212,13 @@ struct ProjectTimers: Equatable, Sendable {
         return entry
     }
 
-    private static func forEachTimer(of entry: Entry, _ body: (Running) -> Void) {
-        if let opening = entry.opening { body(opening) }
-        guard var timer = entry.absence else { return }
+    private static func forEachTimer(of entry: Entry, _ id: SessionID, _ body: (Running) -> Void) {
+        var timer = Running(
+            timer: .unopened, isAlerted: entry.isOpeningAlerted, start: entry.openStart,
+            pausedStart: entry.pausedStart, session: id)
+        if entry.hasOpening { body(timer) }
+        guard let absence = entry.absence else { return }
+        (timer.timer, timer.isAlerted, timer.start) = (absence, entry.isAlerted, entry.absenceStart)
         body(timer)
         (timer.timer, timer.start) = (.firstReply, entry.start)
         if entry.hasFirstReply { body(timer) }
