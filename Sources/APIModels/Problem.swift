@@ -11,7 +11,7 @@ package struct Problem: Error, Encodable {
     var status: Int
     package var code: String
     package var detail: String
-    var hint: String
+    package var hint: String
     /// The kind of check that the request failed.
     var rule: Rule?
     /// The path of the offending field, or the name of the parameter or header.

@@ -25,8 +25,9 @@ extension CheckupWords {
             "In the project settings, correct either the bot token or the bot username."
         case .frozen: "Contact Telegram's support, and then send the failed replies again."
         case .silent:
-            "Run the checkup again in a minute. If Telegram still does not respond, ask an "
-                + "operator to check the connection to the Bot API."
+            "Run the checkup again in a minute, or when Telegram's rate limit has ended. If "
+                + "Telegram still does not respond, ask an operator to check the connection to the "
+                + "Bot API."
         case .noWebhook, .foreignWebhook:
             "Register the webhook on the project's page. Any other service that uses this bot will "
                 + "stop receiving its updates."

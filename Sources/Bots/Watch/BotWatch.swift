@@ -37,6 +37,20 @@ package final class BotWatch: Job {
         package var isWebhookFailing = false
     }
 
+    /// What a connection test has shown about whether its bot is frozen.
+    private struct TestEvidence: Equatable {
+        let test: Int64
+        let isFrozen: Bool
+
+        /// Nil until Telegram has accepted a message of the test, or refused it for that reason.
+        init?(_ test: BotTest?) {
+            let text = Int(BotTest.Step.text.rawValue)
+            guard let test, test.results.count > text else { return nil }
+            (self.test, isFrozen) = (test.id, test.results.last?.failure?.cause == .frozen)
+            guard isFrozen || test.results[text].failure == nil else { return nil }
+        }
+    }
+
     /// What is known of one token under one leader.
     private final class Bot {
         let sealedToken: [UInt8]
@@ -54,6 +68,7 @@ package final class BotWatch: Job {
         var dueAt: Int64
         var probedAt = Int64.min
         var isReporting = false
+        var testEvidence: TestEvidence?
 
         /// The problems that an earlier leader has reported stand until a call refutes them.
         init(_ project: Project, inherited: [BotProblem], now: Int64) {
@@ -105,9 +120,14 @@ package final class BotWatch: Job {
             if bot.sealedToken != project.settings.sealedToken {
                 bot = Bot(project, inherited: [], now: now)
             }
+            // Any node can send a test's messages, so the leader learns of them from its result.
+            let evidence = node.read { TestEvidence($0.botTest(of: project.id)) }
             if bots[project.id] !== bot {
                 node.delivery.frozenAt[project.id] = bot.noticed[.frozen] == nil ? nil : now
+            } else if let evidence, evidence != bot.testEvidence {
+                node.delivery.frozenAt[project.id] = evidence.isFrozen ? now : nil
             }
+            bot.testEvidence = evidence
             current[project.id] = bot
             if hurries, bot.examinedAt == nil { bot.dueAt = now }
             report(problems(of: project, bot, recorded), of: project.id, bot, recorded)

@@ -1,5 +1,6 @@
 """POST /api/v1/bots/check."""
 
+import pytest
 from driver.api import Api
 from driver.seeding import administrator
 
@@ -30,16 +31,20 @@ def test_telegram_names_the_bot_or_rejects_the_token(new_cluster, standin):
         assert manager.attempt("POST", CHECK, {"token": TOKEN, **more}).status == 403
 
 
-def test_a_rate_limit_says_how_long_to_wait(new_cluster):
+@pytest.mark.parametrize("fault, wait, hint", [
+    ({"code": 429, "retry_after": 90}, 90, "Wait 90 seconds, then try again."),
+    ({"code": 400}, None, "Check the node's connection to Telegram, then try again."),
+])
+def test_a_refused_check_has_its_own_remedy(new_cluster, fault, wait, hint):
     cluster = new_cluster(nodes=1, own_telegram=True)
     cluster.standin.post("/standin/bots", {"token": TOKEN, "username": "limited_bot"})
     cluster.standin.post("/standin/bots/limited_bot/faults", {
-        "method": "getMe", "effect": "fail", "code": 429, "retry_after": 90})
+        "method": "getMe", "effect": "fail", **fault})
     answer = administrator(cluster[1].url, cluster.admin_password).attempt(
         "POST", CHECK, {"token": TOKEN})
     problem = answer.json()
-    assert (answer.status, problem["code"], problem["retryAfter"]) == (502, "telegram", 90)
-    assert problem["hint"] == "Wait 90 seconds, then try again."
+    assert (answer.status, problem["code"]) == (502, "telegram")
+    assert (problem.get("retryAfter"), problem["hint"]) == (wait, hint)
 
 
 def test_an_unreachable_telegram_is_no_verdict_on_the_token(new_cluster):

@@ -250,12 +250,23 @@ def test_a_failed_call_is_named_without_secrets(cluster, method, code, more, exp
     assert trip.latest()["report"].endswith(f"Detail: {detail}")
 
 
-def test_a_frozen_bot_is_named(cluster):
+def test_a_frozen_bot_is_named_and_fails_the_checkup_until_a_test_passes(cluster):
+    def is_reported():
+        return "botFrozen" in json.dumps(trip.admin.get(f"{trip.path}/checkup"))
+
     trip = Trip(cluster)
+    # The leader looks for new bots once a second.
+    cluster.advance(2)
     trip.fail("sendMessage", 400, description="Bad Request: FROZEN_METHOD_INVALID")
     trip.begin()
     trip.open()
     assert trip.failure() == ("text", "frozen")
+    hurry_until(trip.desk, "the report", is_reported)
+    trip.recover()
+    trip.begin()
+    trip.open()
+    assert trip.finish()["state"] == "passed"
+    hurry_until(trip.desk, "the report ends", lambda: not is_reported())
 
 
 def test_a_short_rate_limit_is_waited_for_and_a_silent_telegram_is_not(cluster):

@@ -42,7 +42,12 @@ struct BotCheckHandlers: Handlers {
             case .failure(let error) where error.failure.cause == .unauthorized:
                 call.respond(Self.invalidToken("Telegram rejected the bot token.", .reference))
             case .failure(let error):
-                call.respond(error.problem(note: "The token could not be checked."))
+                var problem = error.problem(note: "The token could not be checked.")
+                // The advice for the other causes is about webhooks and polling.
+                if problem.retryAfter == nil {
+                    problem.hint = "Check the node's connection to Telegram, then try again."
+                }
+                call.respond(problem)
             }
         }
     }
