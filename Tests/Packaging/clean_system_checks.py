@@ -133,14 +133,23 @@ def test_the_off_site_copy_runs_in_the_units_sandbox(system):
     assert "matches" in system.run(f"sudo -u roundhouse roundhouse backup verify {file} {CONFIG}")
 
 
-def test_make_install_from_a_clone_that_is_then_removed(system, tmp_path):
-    """Clones the last commit. The binary under test stands for the clone's `make build`."""
-    clone = tmp_path / "clone"
-    output_of("git", "clone", "--quiet", ROOT, clone)
-    (clone / ".build/release").mkdir(parents=True)
-    shutil.copy(binary("roundhouse"), clone / ".build/release")
-    output_of("make", "-C", clone, "manual")
+@pytest.fixture(scope="module")
+def clone(tmp_path_factory):
+    """A clone of the last commit. The binary under test stands for its `make build`.
+
+    The wider scope prepares it before `system` leaves the network, which `make manual` needs.
+    """
+    folder = tmp_path_factory.mktemp("clone")
+    output_of("git", "clone", "--quiet", ROOT, folder)
+    (folder / ".build/release").mkdir(parents=True)
+    shutil.copy(binary("roundhouse"), folder / ".build/release")
+    output_of("make", "-C", folder, "manual")
+    return folder
+
+
+def test_make_install_from_a_clone_that_is_then_removed(clone, system):
     shutil.copytree(clone, system.home / "clone", symlinks=True)
+    system.run(f"sudo chown -R {clean_system.USER}: clone")
     system.run(f"{LIBRARIES} binutils make; sudo make -C clone install")
     shutil.rmtree(system.home / "clone")
     system.run("test -s /usr/local/share/roundhouse/manual/index.html")
