@@ -315,7 +315,7 @@ def test_prose_after_escape_or_an_ignored_shortcut_reaches_no_customer(office):
     page = desk.page
     page.keyboard.type("First\n")
     desk.wait_received(1)
-    expect(page.locator(".message.ours").get_by_role("button", name="Edit")).to_be_attached()
+    expect(page.locator(".message.ours .delivery")).to_have_text("Sent")
     page.keyboard.press("ArrowUp")
     expect(page.locator("dialog rich-text")).to_be_focused()
     begin_note(page, "secret")

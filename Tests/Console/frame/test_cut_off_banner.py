@@ -47,7 +47,8 @@ def test_a_revoked_token_is_shown_after_a_minute_and_only_managers_get_the_cause
 
 
 @pytest.mark.parametrize(("fault", "reason"), [
-    ("flood wait", "Telegram limits how fast the bot can write. This waits, and will be sent at"),
+    ("flood wait",
+     "Telegram limits how fast the bot can write. This waits, and will be sent after"),
     ("outage", "Telegram is not responding. This waits")])
 def test_each_held_reply_says_why(office, fault, reason):
     office.add_agent("Ana")
