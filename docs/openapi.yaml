@@ -10535,8 +10535,8 @@ components:
             - `updatesFailing`: Telegram fails to deliver to the webhook, or refuses `getUpdates`.
             - `outage`: Telegram does not respond, or responds with server errors.
             - `rateLimit`: Telegram's rate limit holds the whole bot.
-            - `frozen`: Telegram has frozen the bot. This ends when a reply is accepted, or ten minutes after the
-              last refusal.
+            - `frozen`: Telegram has frozen the bot. This ends when a reply or a connection test's message is
+              accepted, or ten minutes after the last refusal.
     HistoryItem:
       description: A message or event in a session. Optional fields are present only where they apply.
       type: object

@@ -406,6 +406,9 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
         if effects.rows.contains(where: { $0.table == .parkedUpdate }) {
             hasParkedUpdates = state.parkedUpdateCount > 0
         }
+        for row in effects.rows where row.table == .botTest {
+            bots.watch.testChanged(of: ProjectID(row.major))
+        }
         for (_, event) in effects.events { jobs.applied(event) }
         for (index, old, new) in effects.memberChanges {
             auditMembers(from: old, to: new, at: index)

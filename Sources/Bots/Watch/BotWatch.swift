@@ -107,6 +107,16 @@ package final class BotWatch: Job {
         look(hurries: true)
     }
 
+    /// Any node can send a connection test's messages, so the leader learns of them from the test's
+    /// results. Call when one is applied, because another test or a reply can follow at once.
+    package func testChanged(of id: ProjectID) {
+        guard let bot = bots[id], let evidence = node.read({ TestEvidence($0.botTest(of: id)) }),
+            evidence != bot.testEvidence
+        else { return }
+        bot.testEvidence = evidence
+        node.delivery.frozenAt[id] = evidence.isFrozen ? node.loop.now : nil
+    }
+
     private func look(hurries: Bool = false) {
         if epoch != node.officeEpoch { (epoch, bots, due) = (node.officeEpoch, [:], []) }
         // A rehearsal has no Telegram, and a banner of its own.
@@ -120,14 +130,9 @@ package final class BotWatch: Job {
             if bot.sealedToken != project.settings.sealedToken {
                 bot = Bot(project, inherited: [], now: now)
             }
-            // Any node can send a test's messages, so the leader learns of them from its result.
-            let evidence = node.read { TestEvidence($0.botTest(of: project.id)) }
             if bots[project.id] !== bot {
                 node.delivery.frozenAt[project.id] = bot.noticed[.frozen] == nil ? nil : now
-            } else if let evidence, evidence != bot.testEvidence {
-                node.delivery.frozenAt[project.id] = evidence.isFrozen ? now : nil
             }
-            bot.testEvidence = evidence
             current[project.id] = bot
             if hurries, bot.examinedAt == nil { bot.dueAt = now }
             report(problems(of: project, bot, recorded), of: project.id, bot, recorded)

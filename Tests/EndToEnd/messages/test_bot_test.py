@@ -261,9 +261,9 @@ def test_a_frozen_bot_is_named_and_fails_the_checkup_until_a_test_passes(cluster
     trip.begin()
     trip.open()
     assert trip.failure() == ("text", "frozen")
-    hurry_until(trip.desk, "the report", is_reported)
-    trip.recover()
     trip.begin()
+    hurry_until(trip.desk, "the report outlasts the replaced test", is_reported)
+    trip.recover()
     trip.open()
     assert trip.finish()["state"] == "passed"
     hurry_until(trip.desk, "the report ends", lambda: not is_reported())
