@@ -80,11 +80,12 @@ import Testing
     /// The checks of phones and broadcasts took a repeated request for a new one, and that of
     /// notifications expected one for a blocked customer. That of menus took two presses with an
     /// erasure between them for a double tap. That of waits overlooked a miss in the entry of a
-    /// transfer, and that a warned agent has half the time from the warning.
+    /// transfer, that a warned agent has half the time from the warning, and that a failed answer
+    /// restarts the time in a session that awaits a colleague.
     @Test(
         arguments: [
             174_786_908, 843_788_932, 843_790_865, 907_092_328, 127_494_469, 572_765_408,
-            762_323_886,
+            762_323_886, 295_239_376,
         ] as [UInt64])
     func `Seeds that misled a check stay`(seed: UInt64) throws {
         try run((.swarm, seed, 30, false))

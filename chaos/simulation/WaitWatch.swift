@@ -39,6 +39,8 @@ struct WaitWatch {
         /// The latest event that may have restarted the agent's time, and its log time.
         var lastStart: (reading: Int64, time: LogTime)
         var warnedAt: Int64?
+        /// Whether the session was answered after its last change.
+        var wasAnswered = false
         /// Whether a limit for replies may have run out when no move was left.
         var mayBeOutOfMoves = false
     }
@@ -214,10 +216,12 @@ struct WaitWatch {
         if isWaiting, tenure.waitStart == nil {
             (tenure.waitStart, tenure.lastStart) = (clock, (clock, time))
             tenure.beganOffline = absences[agent]?.offlineSince != nil
-        } else if session.isAnswered {
-            // The customer of a session that awaits a colleague may write, which restarts the time.
+        } else if session.isAnswered || tenure.wasAnswered {
+            // In a session that awaits a colleague, the time restarts if the customer writes or the
+            // answer fails.
             tenure.lastStart = (clock, time)
         }
+        tenure.wasAnswered = session.isAnswered
         if session.awaitsColleague, session.unread == 1 { tenure.lastStart = (clock, time) }
         if !isWaiting { tenure.waitStart = nil }
         tenure.warnedAt = session.timer.warnedAt == nil ? nil : tenure.warnedAt ?? clock
