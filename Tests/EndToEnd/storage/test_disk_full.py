@@ -161,11 +161,18 @@ def test_a_fresh_read_blames_the_disk_once_the_reserve_is_used_up(desk, disks):
             while True:
                 rest.write(bytes(1024))
 
-        def is_stuck():
-            assert attempt(desk, leader)[0].status == 200
-            return int(node.status()["durable"]) < int(leader.status()["last"]) - 20
-        wait_until("the node cannot store entries", is_stuck, every=0.01)
-        read = browser.attempt("GET", "/api/v1/sessions?fresh=1")
+        # The log's files still have room inside, and a node that is far behind may only be slow.
+        # So the read itself shows when the node can store no more: until then it must catch up.
+        def refused_read():
+            for _ in range(20):
+                assert attempt(desk, leader)[0].status == 200
+            written = int(leader.status()["applied"])
+            answer = browser.attempt("GET", "/api/v1/sessions?fresh=1")
+            if answer.status != 200:
+                return answer
+            assert int(node.status()["applied"]) >= written
+            return None
+        read = wait_until("the node cannot store entries", refused_read, 60, every=0.01)
         assert (read.status, read.json()["code"]) == (503, "disk_full")
         assert browser.without_index().attempt("GET", "/api/v1/sessions").status == 200
     finally:
