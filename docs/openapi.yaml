@@ -1,7 +1,7 @@
 openapi: 3.1.0
 info:
   title: Roundhouse API
-  version: 0.6.0
+  version: 0.7.0
   summary: Routes Telegram conversations to support agents.
   description: |
     Every node serves the same API. IDs are strings of digits. Times are RFC 3339 timestamps in UTC with milliseconds.

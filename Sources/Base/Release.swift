@@ -1,7 +1,7 @@
 /// The release, and how its process ends.
 public enum Roundhouse {
     /// The release.
-    public static let version = "0.6.0"
+    public static let version = "0.7.0"
     /// The release's date, for the man page.
     package static let date = "2027-01-08"
     /// The exit code of a release that is too old for its cluster: of sysexits.h, a protocol that

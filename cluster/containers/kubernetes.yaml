@@ -78,7 +78,7 @@ spec:
       containers:
         - name: roundhouse
           # Replace with the name under which you pushed the image.
-          image: roundhouse:0.6.0
+          image: roundhouse:0.7.0
           args: [serve]
           env:
             - name: ROUNDHOUSE_NODE

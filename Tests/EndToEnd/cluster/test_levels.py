@@ -3,6 +3,7 @@
 import contextlib
 import json
 import pathlib
+import re
 import subprocess
 import time
 
@@ -214,14 +215,16 @@ def start_when_recorded(node):
 
     Returns the expected facts and the administrator.
     """
-    kept = json.loads((node.data / "expected.json").read_text())
+    recorded = (node.data / "expected.json").read_text()
     (node.data / "expected.json").unlink()
-    node.shim.set_clock(kept["time"] - int(time.time()))
+    node.shim.set_clock(json.loads(recorded)["time"] - int(time.time()))
     node.start()
     node.wait_ready()
     admin = Api(node.url)
     admin.sign_in("admin", "password of admin")
-    return kept, admin
+    # A connection test's report names the release that serves it, which is not stored.
+    current = re.sub(r"[\d.]+(?= connection test, )", node.status()["version"], recorded)
+    return json.loads(current), admin
 
 
 def post_update(node, project, kind, content):
