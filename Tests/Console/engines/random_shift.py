@@ -1,14 +1,16 @@
 """An agent who is interrupted in the middle of every text, and types on without looking.
 
-They type without clicking into the composer first, click while messages arrive, and act on sessions
-with unsent text. They remember the mode and the privacy that they chose in each session, and never
-read them from the page. The seed fixes the steps, but not their timing.
+They type without clicking into the composer first, click while messages arrive, aim at fields that
+are not ready, and act on sessions with unsent text. They remember the mode and the privacy that
+they chose in each session, and never read them from the page. The seed fixes the steps, but not
+their timing.
 """
 
 import collections
 import contextlib
 import random
 
+from aiming import Aiming
 from chatting import PHOTO
 from driver.waiting import wait_until
 from playwright.sync_api import Error as PlaywrightError
@@ -50,6 +52,7 @@ INSTRUMENT = """() => {
             if (shift.holds && String(values[0]).endsWith('/complete')) {
                 await new Promise((done) => { shift.letGo = done; });
             }
+            if (String(values[0]).endsWith('/profile')) await shift.profiles;
             return await request(...values);
         } finally {
             await wait();
@@ -81,8 +84,7 @@ class Shift:
         self.admin.put(f"/api/v1/agents/{self.office.ids['Ana']}", {"newPerMinute": 0})
         self.admin.put(self.project, {"messagesPerMinute": 0})
         self.admin.put(f"{self.project}/desk", {"tags": ["vip"]})
-        self.admin.put(f"{self.project}/customer-schema",
-                       {"fields": [{"key": "order", "type": "text"}]})
+        self.aiming = Aiming(self)
         desk.standin.configure(desk.bot, rate_limited=False)
         wait_until("all URLs are known", lambda: len(self.admin.get("/api/v1/me")["nodes"]) == 3)
         desk.sign_in()
@@ -107,6 +109,8 @@ class Shift:
         clicks = [self.complete_too_late, self.act_on_draft, self.visit_other, self.type_on_button]
         steps += [(self.dice.choice(["reply", "team note"]), each) for each in clicks]
         steps.append(("dialog", self.escape))
+        aims = self.aiming.interruptions()
+        steps += [(self.dice.choice(["reply", "team note"]), each) for each in aims]
         common = [
             self.customer_writes, self.transfer_away, self.transfer_away_and_back, self.click_tag,
             self.slow_down, self.go_on, *clicks, *risky]

@@ -9,7 +9,7 @@ from tabs import ChromiumTab
 
 SEED = os.environ.get("SHIFT_SEED", "1")
 IS_LONG = os.environ.get("ROUNDHOUSE_LONG") == "1"
-TEXTS = int(os.environ.get("SHIFT_TEXTS", "700" if IS_LONG else "16"))
+TEXTS = int(os.environ.get("SHIFT_TEXTS", "700" if IS_LONG else "19"))
 
 
 @pytest.fixture

@@ -4,6 +4,7 @@
 import { call, get, Problem } from '../lib/api.js';
 import { cancel, defer, DEFERRED, deferred } from '../state/deferred.js';
 import { ask } from '../lib/dialog.js';
+import { leaveField } from '../lib/dom.js';
 import { dayAndTime } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
 import { longestWait } from './list.js';
@@ -37,6 +38,8 @@ const OUT_OF_REACH = ['blockedBot', 'deactivated'];
 const ENDING = ['complete', 'return-to-bot'];
 /** After these, the agent no longer works on the session. */
 const LEAVING = [...ENDING, 'transfer', 'give-back', 'snooze'];
+/** These open a dialog with fields. */
+const ASKING = ['transfer', 'snooze', 'record-outcome'];
 
 /**
  * A repeated key cannot end a session that opens by itself for this many milliseconds, which start
@@ -99,7 +102,14 @@ export function actionsFor(session) {
 }
 
 /** Takes an action, if this agent may. */
-export async function act(session, verb) {
+export function act(session, verb) {
+    const acting = tryAction(session, verb);
+    // The keys that follow are meant for the dialog, even if it cannot open.
+    if (ASKING.includes(verb) && !document.querySelector('dialog[open]')) leaveField();
+    return acting;
+}
+
+async function tryAction(session, verb) {
     if (verb === 'record-outcome') return startRecording(session);
     if (verb === 'mark-unread') return markUnread(session);
     const action = actionsFor(session).find((each) => each.verb === verb);

@@ -51,6 +51,8 @@ export function pressed(event, desk) {
 function altCommand(key, desk, isRepeat) {
     const open = session(state.route.id);
     if (ACTIONS[key] && open) return () => isRepeat || desk.act(open, ACTIONS[key]);
+    // The session is still loading, so no dialog opens for the keys that follow.
+    if (ACTIONS[key] && state.route.id) return leaveField;
     const step = (distance) => () => {
         const id = desk.list.neighbour(distance);
         if (!id) return;

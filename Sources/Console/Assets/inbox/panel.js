@@ -1,11 +1,12 @@
 // The frame of the right column. Its content is loaded when the first session is opened.
 
-import { h, icon } from '../lib/dom.js';
+import { h, icon, set } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 import { queued } from '../lib/modules.js';
 import { trouble } from '../lib/notice.js';
 import { reloadPage } from '../state/move.js';
 import { session, state } from '../state/store.js';
+import { noteFieldPlaces } from './aim.js';
 
 /** Builds the panel. */
 export function openPanel(close) {
@@ -22,6 +23,7 @@ export function openPanel(close) {
 
     async function load() {
         isRequested = true;
+        set(node, { 'aria-busy': 'true' });
         try {
             const { openDetails } = await queued(() => import('./details/details.js'));
             drawDetails = openDetails(body, draw);
@@ -29,11 +31,13 @@ export function openPanel(close) {
             const problem = { title: t('panel.notLoaded'), detail: t('panel.notLoadedHint') };
             body.replaceChildren(trouble(problem, reloadPage));
         }
+        set(node, { 'aria-busy': null });
         draw();
     }
 
     function draw() {
         const each = state.me && state.route.id && session(state.route.id);
+        noteFieldPlaces();
         node.hidden = !each;
         if (each && !isRequested) load();
         drawDetails?.(each || null);

@@ -7,6 +7,8 @@ import { notSaved } from './conflict.js';
 import { inform, tell } from './notice.js';
 
 const TYPING = ['keydown', 'beforeinput', 'compositionstart'];
+/** A click on a field announces text as well. */
+const AIMING = [...TYPING, 'pointerdown'];
 const EDITING = [...TYPING, 'paste', 'cut', 'drop'];
 
 let serial = 0;
@@ -84,8 +86,11 @@ export function formDialog(title, fields, {
             form.classList.add('submitting');
             said.textContent = '';
             let hasTyped = false;
-            const typed = (input) => { hasTyped ||= !input.key || isPrintable(input); };
-            for (const type of TYPING) addEventListener(type, typed, true);
+            const typed = (input) => {
+                hasTyped ||= input.type === 'pointerdown' ? input.target === form
+                    : !input.key || isPrintable(input);
+            };
+            for (const type of AIMING) addEventListener(type, typed, true);
             try {
                 if (await submit({ form, button, said }) === false || !node.open) return;
                 node.close();
@@ -98,7 +103,7 @@ export function formDialog(title, fields, {
                     reload?.();
                 });
             } finally {
-                for (const type of TYPING) removeEventListener(type, typed, true);
+                for (const type of AIMING) removeEventListener(type, typed, true);
                 form.classList.remove('submitting');
                 button.disabled = false;
                 // A disabled button loses the focus.

@@ -9,6 +9,7 @@ import { chooseMode } from './composer/changes.js';
 /** A result within this many milliseconds is part of the agent's action. Any other is late. */
 const PROMPT = 1_000;
 const STORED = 'writingFor';
+const FIELDS = 'input, textarea, select, label, .composer';
 
 /** Counts what the agent has typed, and their moves to a field. */
 let inputs = 0;
@@ -20,10 +21,17 @@ export function countInput() {
 for (const type of ['beforeinput', 'input', 'compositionstart']) {
     addEventListener(type, countInput, true);
 }
-addEventListener('keydown', (event) => isPrintable(event) && countInput(), true);
-addEventListener('click', ({ target }) => {
-    if (target instanceof Element && target.closest('input, textarea, .composer')) countInput();
+addEventListener('keydown', (event) => {
+    if (isPrintable(event) || event.key === 'Tab') countInput();
 }, true);
+// A disabled field reports no click, and a key that presses a button reports no pointer.
+for (const type of ['pointerdown', 'click']) {
+    addEventListener(type, ({ target }) => {
+        if (!(target instanceof Element)) return;
+        // A form that is being saved gets the presses on its fields.
+        if (target.closest(FIELDS) || target.matches('.submitting')) countInput();
+    }, true);
+}
 
 /** Whether the agent's last input was a finger or a pen. */
 let isTouching = false;

@@ -1,8 +1,9 @@
 // Where the focus rests after the pointer was used on a conversation: in its composer, and never on
-// a button, which the next space would press.
+// a button, which the next space would press. `aim.js` decides when the composer must not have it.
 
 import { isInField } from '../../lib/dom.js';
 import { mayOfferField } from '../../state/focus.js';
+import { isAimedElsewhere } from '../aim.js';
 
 const CONTROLS = 'a, button, summary, audio, video';
 /** The buttons of the top bar and the banners, such as the switch Available. */
@@ -29,7 +30,7 @@ export function restFocus() {
     if (isInField()) return;
     const panel = document.activeElement?.closest('.panel');
     const isCovered = panel && getComputedStyle(panel).position === 'fixed';
-    if (mayOfferField() && !isCovered) focusComposer();
+    if (mayOfferField() && !isCovered && !isAimedElsewhere()) focusComposer();
     const left = document.activeElement;
     if (!(left instanceof HTMLElement) || !left.matches(CONTROLS)) return;
     // A row must keep the focus, because that shows its buttons on a touch screen.

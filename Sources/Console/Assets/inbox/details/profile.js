@@ -107,6 +107,13 @@ export function profileCard({ id, project: projectID, customer }) {
         changed();
     }
 
+    /** A field's stored value. Fails if the profile cannot be loaded. */
+    async function read(key) {
+        if (!known) absorb(await get(path));
+        hasFailed = false;
+        return storedValue(known.data, key);
+    }
+
     /** Saves a part of the profile. `text` describes it in a notice about a late outcome. */
     async function save(change, text) {
         saving += 1;
@@ -127,7 +134,8 @@ export function profileCard({ id, project: projectID, customer }) {
     }
 
     function statusText() {
-        if (saving) return t(isWritable() ? 'profile.saving' : 'profile.waiting');
+        const isSaving = saving || [...edits().values()].some((edit) => edit.isSaving);
+        if (isSaving) return t(isWritable() ? 'profile.saving' : 'profile.waiting');
         return savedTimer && !edits().size ? t('profile.saved') : '';
     }
 
@@ -140,13 +148,13 @@ export function profileCard({ id, project: projectID, customer }) {
         reconcile(list, fields.map((field) => ({
             key: field.key, stamp: JSON.stringify(field), field,
         })), ({ field }) => {
-            rows.set(field.key, fieldRow(field, { work, save, name: customer.name }));
+            rows.set(field.key, fieldRow(field, { work, read, save, name: customer.name }));
             return rows.get(field.key).node;
         });
         let spare = 0;
         for (const [at, { key }] of fields.entries()) {
-            const [row, value] = [rows.get(key), known && storedValue(known.data, key)];
-            const isSpare = at >= ALWAYS_SHOWN && value === null && !edits().has(key)
+            const [row, value] = [rows.get(key), known ? storedValue(known.data, key) : undefined];
+            const isSpare = at >= ALWAYS_SHOWN && (value ?? null) === null && !edits().has(key)
                 && !row.node.contains(document.activeElement);
             if (isSpare) spare += 1;
             row.node.hidden = isSpare && !isExpanded;
@@ -165,8 +173,9 @@ export function profileCard({ id, project: projectID, customer }) {
             .join(' ');
         if (requested !== wanted && (!requested || state.link === 'live')) load();
         requested = wanted;
-        const mayEdit = manages(projectID) || may(projectID, 'reply');
-        const isOff = !known || !mayEdit || !isInUse(project(projectID));
+        const mayEdit = (manages(projectID) || may(projectID, 'reply'))
+            && isInUse(project(projectID));
+        const isOff = !known || !mayEdit;
         set(node, {
             'aria-busy': String(!known && !hasFailed), 'data-unsaved': saving + edits().size > 0,
         });
@@ -176,7 +185,7 @@ export function profileCard({ id, project: projectID, customer }) {
         chatTags.hidden = !known?.data.chatTags;
         setText(chatTags, t('profile.chatTags', { tags: known?.data.chatTags?.join(', ') }));
         dedicated.draw(known?.data.dedicatedAgent, members, isOff || !manages(projectID));
-        drawFields(schema.fields, isOff);
+        drawFields(schema.fields, !mayEdit);
     }
 
     function stop() {

@@ -1,5 +1,6 @@
 // One field of the profile card. It is saved on Enter and when it loses the focus. Until then, the
-// agent's text is an edit, which live updates never replace.
+// agent's text is an edit, which live updates never replace. A field takes text before its value has
+// loaded, but such an edit replaces a value only if the agent confirms that.
 
 import { h, icon, set } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
@@ -13,14 +14,15 @@ await loadTexts('profile');
 
 /**
  * An edit in `work` is { text, base, isSaving, error, canRetry }, where `base` is the stored value
- * when the edit began. `name` is the customer's. Returns { node, draw(value, isOff), leave() }.
+ * when the edit began. A value that has not loaded is undefined, and `read(key)` waits for it.
+ * `name` is the customer's. Returns { node, draw(value, isOff), leave() }.
  */
-export function fieldRow(field, { work, save, name }) {
+export function fieldRow(field, { work, read, save, name }) {
     const { key, label, type } = field;
     const id = `profile-${key}`;
     // Unlike an input, a text area wraps long values and keeps their line breaks.
     const control = type !== 'text' ? valueControl(field, t('profile.unset')) : h('textarea', {
-        rows: 1, dir: 'auto', placeholder: t('profile.unset'), enterkeyhint: 'done',
+        rows: 1, dir: 'auto', enterkeyhint: 'done',
     });
     const link = type === 'link' && h('a.bare', {
         target: '_blank', rel: 'noopener noreferrer', title: t('profile.open', { label }),
@@ -32,7 +34,7 @@ export function fieldRow(field, { work, save, name }) {
     const notSaved = t('profile.notSaved', { label, name });
     const current = () => work.state.profileEdits.get(key);
     const keep = (edit) => work.apply(editProfile, key, edit);
-    let stored = null;
+    let stored;
     let noteStamp = null;
     /** A date input reports a change for each typed digit, and only one for its calendar. */
     let isKeyDown = false;
@@ -59,13 +61,20 @@ export function fieldRow(field, { work, save, name }) {
             if (!node.isConnected) warn(notSaved, error, work.id);
             return;
         }
-        if (value === stored && edit.sent === undefined) {
+        const isEarly = edit.base === undefined;
+        if ((value === stored || (isEarly && value === null)) && edit.sent === undefined) {
             discard();
             return;
         }
         keep({ text: edit.text, base: edit.base, isSaving: true, sent: value });
         const isNewest = () => current()?.isSaving && current().sent === value;
         try {
+            if (isEarly) stored = await read(key);
+            if (isEarly && stored !== null && stored !== value) {
+                keep(current() && { text: current().text });
+                if (!node.checkVisibility()) warn(notSaved, unseenText(), work.id);
+                return;
+            }
             await save({ fields: { [key]: value } }, `${label}: ${valueText(field, value)}`);
             keep(isNewest() ? null : current() && { ...current(), base: value });
         } catch (problem) {
@@ -74,6 +83,13 @@ export function fieldRow(field, { work, save, name }) {
             if (isNewest()) keep({ ...current(), ...failure });
             if (state.me && !node.checkVisibility()) alertOf(problem, notSaved, null, work.id);
         }
+    }
+
+    const unseenText = () => t('profile.hasValue', { value: valueText(field, stored) });
+
+    function replace() {
+        keep({ ...current(), base: stored });
+        commit();
     }
 
     /** An edit that has failed stays as it is until the agent changes or repeats it. */
@@ -112,17 +128,21 @@ export function fieldRow(field, { work, save, name }) {
         type: 'button', onclick, onmousedown: (event) => event.preventDefault(),
     }, text);
 
+    const overtakenText = () => (stored === null ? t('profile.clearedByOther')
+        : t('profile.changedByOther', { value: valueText(field, stored) }));
+
     function drawNote(edit) {
-        const isOvertaken = Boolean(edit) && !edit.isSaving && stored !== edit.base
-            && stored !== edit.sent;
-        const stamp = JSON.stringify([edit?.error, isOvertaken && [stored]]);
+        const isOvertaken = Boolean(edit) && !edit.isSaving
+            && ![undefined, edit.base ?? null, edit.sent].includes(stored);
+        const isUnseen = isOvertaken && edit.base === undefined;
+        const stamp = JSON.stringify([edit?.error, isOvertaken && [stored], isUnseen]);
         if (stamp === noteStamp) return;
         noteStamp = stamp;
         set(control, { 'aria-invalid': edit?.error ? 'true' : null });
         note.replaceChildren(...[
             edit?.error && h('p.said', edit.error),
-            isOvertaken && h('p.profile-overtaken', stored === null ? t('profile.clearedByOther')
-                : t('profile.changedByOther', { value: valueText(field, stored) })),
+            isOvertaken && h('p.profile-overtaken', isUnseen ? unseenText() : overtakenText()),
+            isUnseen && action(t('profile.replace'), replace),
             edit?.canRetry && action(t('common.retry'), commit),
             (edit?.error || isOvertaken) && action(t('profile.discard'), discard),
         ].filter(Boolean));
@@ -134,7 +154,11 @@ export function fieldRow(field, { work, save, name }) {
         // A half-typed date has no value yet, and reports no input.
         const isKept = Boolean(edit) || control.validity.badInput;
         if (!isKept && control.value !== controlText(value)) control.value = controlText(value);
-        control.disabled = isOff;
+        const isList = control.matches('select');
+        // In a list, the first key would choose a value.
+        control.disabled = isOff || (isList && value === undefined);
+        // "Not set" may not be true of a value that has not loaded.
+        if (!isList) set(control, { placeholder: value === undefined ? '…' : t('profile.unset') });
         control.classList.toggle('unset', !control.value);
         if (link) set(link, { hidden: !isWebURL(value), href: isWebURL(value) && value });
         drawNote(edit);

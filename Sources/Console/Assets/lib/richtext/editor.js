@@ -3,7 +3,7 @@
 // The browser performs typing, composition and corrections, and the editor then reads the text
 // back. The editor performs every other edit itself, because browsers disagree about them.
 
-import { h, setText } from '../dom.js';
+import { h, leaveField, setText } from '../dom.js';
 import { t } from '../i18n.js';
 import { queued } from '../modules.js';
 import { alertNotLoaded } from '../notice.js';
@@ -222,10 +222,12 @@ export function openEditor(field, onChanged) {
     }
 
     async function addEmoji() {
+        // While the picker loads, the words for its search must not go into the text.
+        leaveField();
         const [opened, focused] = [revisions, document.activeElement];
         try {
             const { pickEmoji } = await queued(() => import('./emoji.js'));
-            if (focused !== document.activeElement) return;
+            if (focused !== document.activeElement || !field.checkVisibility()) return;
             pickEmoji(toolbar.node.lastChild, (text) => {
                 field.focus();
                 // Another draft may have been loaded while the picker was open.
