@@ -17,11 +17,15 @@ const cornerFor = (kind) => document.getElementById(ICONS[kind] === 'warn' ? 'al
 /** The focus would be lost with the notice. */
 const keepFocus = { onmousedown: (event) => event.preventDefault() };
 
-/** A notice that names or quotes somebody needs a `subject`, as in erasure.js. */
-function show(kind, title, { detail, action, subject, host = cornerFor(kind) } = {}) {
+/**
+ * A notice that names or quotes somebody needs a `subject`, as in erasure.js. `open` is called for
+ * a click on its text.
+ */
+function show(kind, title, { detail, action, open, subject, host = cornerFor(kind) } = {}) {
     const close = () => node.remove();
     const node = h(kind === 'toast' ? 'div.toast' : `div.notice.${kind}`, icon(ICONS[kind]),
-        h('div.words', h('p.title', title),
+        h('div.words', open && { 'data-opens': true, onclick: () => { close(); open(); } },
+            h('p.title', title),
             detail && h('p', { dir: 'auto' }, inlineLines(detail))),
         [action || []].flat().map(({ name, run }) => h('button.quiet', keepFocus, {
             type: 'button', onclick: () => { close(); run(); },

@@ -2,6 +2,7 @@
 // desktop notification.
 
 import { get } from '../lib/api.js';
+import { leaveField } from '../lib/dom.js';
 import { wasErased } from '../lib/erasure.js';
 import { t } from '../lib/i18n.js';
 import { toast } from '../lib/notice.js';
@@ -13,12 +14,14 @@ import {
     changed, hasEnded, hasTargets, isMine, manages, project, state, watch,
 } from './store.js';
 import { closeNotification, sessionTag, showNotification } from './systemnotifications.js';
-import { openSession } from './focus.js';
+import { go, openSession } from './focus.js';
 
 export { forgetDevice, resumePush } from './push.js';
 
 /** Events closer together than this many milliseconds share one notification. */
 const BURST = 3_000;
+/** A click this many milliseconds after a toast has appeared may be meant for what it covers. */
+const SURPRISE = 1_000;
 /** In a burst, only this many assignments are looked up to find their cause. */
 const MAX_LOOKUPS = 4;
 /** Keys in localStorage: the time of any tab's last sound, and the focused tab's open session. */
@@ -188,7 +191,13 @@ const SHOW = {
     toast({ title, body, hash, subject }) {
         const run = () => openSession(hash);
         const action = hash && { name: t('notify.view'), run };
-        return toast(title, { detail: body, action, subject });
+        const shownAt = performance.now();
+        const open = () => {
+            leaveField();
+            if (performance.now() - shownAt > SURPRISE) run();
+            else go(hash);
+        };
+        return toast(title, { detail: body, action, open: hash && open, subject });
     },
     desktop: (content) => (permission() === 'granted' ? showNotification(content) : () => {}),
 };
