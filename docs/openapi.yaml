@@ -11673,9 +11673,7 @@ components:
         name:
           description: >-
             What your team calls the step (feature level 5). Without one, the history, the report and problems show the
-            start of its text, or else the label of a button to it, or its ID. If a request omits this key, the step
-            keeps what it omits of `name`, `keywords`, `sets`, `allowBack`, `allowSkip` and `skipLabel` in the saved
-            draft, so that an older client removes none of them.
+            start of its text, or else the label of a button to it, or its ID.
           type: [string, 'null']
           maxLength: 64
         keywords:
@@ -11689,9 +11687,7 @@ components:
           description: At most 4,096 characters, or 1,024 with a picture. A `handover` step needs none.
         formatting:
           $ref: '#/components/schemas/Formatting'
-          description: >-
-            The formatting of `text`. If a step has neither this field nor `name`, the versions whose text is unchanged
-            keep the formatting that they have in the saved draft.
+          description: The formatting of `text`.
         retryFormatting:
           $ref: '#/components/schemas/Formatting'
           description: For `question`, the same for `retry`.

@@ -41,8 +41,6 @@ extension API {
             var picture: String?
             var name: String?
             var keywords: [String]?
-            /// Whether the request has the key `name`, which older clients do not know.
-            var knowsNames = true
             var formatting, retryFormatting: Formatting?
             var buttons: [StepButton]?
             var answer, field, next: String?
@@ -87,9 +85,8 @@ extension API {
             try fields.encode(steps, forKey: .steps)
         }
 
-        /// The menu, which is well-formed and within the limits but may be incomplete. `saved` is
-        /// the draft that it replaces.
-        package func menu(replacing saved: Menu? = nil) throws(Problem) -> Menu {
+        /// The menu, which is well-formed and within the limits but may be incomplete.
+        package func menu() throws(Problem) -> Menu {
             var menu = Menu(start: Text(start ?? ""), back: try back.checked("back"))
             menu.timeoutSeconds = timeoutSeconds ?? menu.timeoutSeconds
             for (place, entry) in (commands ?? []).enumerated() {
@@ -105,10 +102,7 @@ extension API {
                         link: try API.checkedID(entry.linkId, "links[\(place)].linkId"),
                         step: Text(entry.step ?? "")))
             }
-            for (place, var step) in steps.enumerated() {
-                if let old = saved?.steps.first(where: { $0.id == Text(step.id) }) {
-                    step.keepOmitted(of: old)
-                }
+            for (place, step) in steps.enumerated() {
                 menu.steps.append(try step.checked("steps[\(place)]"))
             }
             if let violation = menu.violation { throw Problem(violation) }
@@ -164,7 +158,6 @@ extension API.MenuBody.Step: Codable {
             picture: try read(.picture))
         (name, keywords) = (try read(.name), try read(.keywords))
         formatting = try read(.formatting)
-        knowsNames = fields.contains(.name)
         switch Menu.Kind.allCases.first(where: { $0.word == word }) {
         case .buttons: buttons = try read(.buttons)
         case .question:

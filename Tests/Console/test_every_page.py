@@ -181,7 +181,7 @@ def test_the_inbox_and_every_admin_page_load_fit_and_are_accessible(new_tour, wi
     tour.check("sign-in")
     own, waiting = tour.sign_in()
     tour.visit("mine", f"mine/{own}", f"waiting/{waiting}", "completed", "all", "alerted",
-               *(f"admin/{part}" for part in PARTS if part != "menus"), "admin/links/compare",
+               *(f"admin/{part}" for part in PARTS), "admin/links/compare",
                "admin/links/spend")
     assert tour.faults == [], "\n".join(tour.faults)
 

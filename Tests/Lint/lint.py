@@ -17,7 +17,7 @@ ROOT = HERE.parent.parent
 FOLDERS = [".ci", "Sources", "Tests", "chaos", "cluster", "docs"]
 # The lengths of the two lists. Lower one when you remove an entry; never raise it.
 EXEMPT_COUNT = 194
-UNTYPED_COUNT = 337
+UNTYPED_COUNT = 336
 BIOME_VERSION = "2.4.10"
 
 

@@ -134,8 +134,7 @@ function navigation(main) {
         node.classList.toggle('compact', !part);
         count.hidden = !unanswered;
         setText(count, number(unanswered));
-        showTitle(Object.hasOwn(PAGES, part) && !PAGES[part].isRedirect
-            && t(`nav.page.${part}`), unanswered);
+        showTitle(Object.hasOwn(PAGES, part) && t(`nav.page.${part}`), unanswered);
     });
     return { node, draw: () => { drawLinks(); drawPlace(); } };
 }

@@ -18,8 +18,7 @@ ADDRESSES = """async (project) => {
     const { tabsOf } = await import('/assets/admin/projects/layout.js');
     return [
         ...LISTS,
-        ...Object.keys(PAGES).filter((part) => !PAGES[part].isRedirect)
-            .map((part) => `admin/${part}`),
+        ...Object.keys(PAGES).map((part) => `admin/${part}`),
         ...tabsOf({}).map((tab) => `admin/projects/${project}/${tab}`),
     ];
 }"""

@@ -1,6 +1,4 @@
-"""The addresses of released consoles, which people keep as bookmarks. Never remove one."""
-
-import re
+"""The addresses of released consoles, which people keep as bookmarks."""
 
 from office import Office
 from playwright.sync_api import expect
@@ -51,18 +49,3 @@ def test_the_addresses_of_0_2_0_and_0_3_0_work_while_every_feature_is_off(office
         expect(page.locator(".ps-tabs [aria-current]")).to_have_text(name)
         expect(page.locator(".ps-panel h2").first).to_be_visible()
         expect(page.locator(".trouble")).to_have_count(0)
-
-
-def test_the_menus_page_leads_to_the_tab_of_its_project(office: Office) -> None:
-    second = office.add_project("Shop")
-    page = office.desk_of_admin(at="#/admin/notes")
-    for old, project, rest, view in [
-            ("menus", office.project, "menu", "Editor"),
-            (f"menus?project={second}", second, "menu", "Editor"),
-            (f"menus/report?project={second}&range=month", second, "menu/report?range=month",
-             "Report")]:
-        page.goto(f"{office.url}/#/admin/{old}")
-        expect(page).to_have_url(re.compile(re.escape(f"#/admin/projects/{project}/{rest}")))
-        expect(page.locator(".pagetabs [aria-current]")).to_have_text(view)
-        page.go_back()
-        expect(page.get_by_role("heading", name="My notes", level=1)).to_be_visible()

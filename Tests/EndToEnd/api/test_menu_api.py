@@ -71,19 +71,15 @@ def test_a_draft_is_returned_as_it_was_sent_and_published_as_a_version(desk):
     assert acts == ["unpublishedMenu", "publishedMenu", "changedMenuDraft"]
 
 
-def test_an_older_client_keeps_the_fields_that_it_does_not_know(desk):
+def test_a_draft_is_replaced_as_a_whole(desk):
     path, menu = f"{desk.project}/menu/draft", full_menu(desk)
     desk.admin.put(path, menu)
-    old = copy.deepcopy(menu)
-    del old["steps"][0]["buttons"][0]["sets"]
-    for step in old["steps"]:
+    del menu["steps"][0]["buttons"][0]["sets"]
+    for step in menu["steps"]:
         for key in ("name", "keywords", "allowBack", "allowSkip", "skipLabel"):
             step.pop(key, None)
-    for each in (old, menu):
-        each["steps"][0]["buttons"][0]["label"] = "Order"
-    assert desk.admin.put(path, old)["draft"] == menu
-    old["steps"] = [{**step, "name": None} for step in old["steps"]]
-    assert desk.admin.put(path, old)["draft"] == old
+    assert desk.admin.put(path, menu)["draft"] == {
+        **menu, "steps": [{**step, "name": None} for step in menu["steps"]]}
 
 
 def with_step(**fields):

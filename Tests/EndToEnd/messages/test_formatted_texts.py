@@ -84,24 +84,21 @@ def test_a_caption_is_formatted_in_an_upload_and_with_a_known_file(desk: Any) ->
     assert greeting(desk) == ("Hi all", [BOLD])
 
 
-def test_an_older_client_keeps_the_formatting_of_unchanged_texts(desk: Any) -> None:
-    texts, draft = f"{desk.project}/desk", f"{desk.project}/menu/draft"
-    broadcast = Mailing(desk, 0).path
+def test_a_partial_update_keeps_the_formatting_of_unchanged_texts(desk: Any) -> None:
+    texts, broadcast = f"{desk.project}/desk", Mailing(desk, 0).path
 
     def save(text: str, formatting: Any = None) -> list[Any]:
         own = {} if formatting is None else {"formatting": formatting}
         nested = {name: {"welcome": value} for name, value in own.items()}
         book = desk.admin.put(texts, {"welcome": text, **nested})
-        [step] = desk.admin.put(draft, {"steps": [{**end("a", text), **own}]})["draft"]["steps"]
         content = desk.admin.put(broadcast, {"text": text, **own})
-        assert [book["welcome"], step["text"], content["text"]] == [text] * 3
-        return [book.get("formatting", {}).get("welcome"), step.get("formatting"),
-                content.get("formatting")]
+        assert [book["welcome"], content["text"]] == [text] * 2
+        return [book.get("formatting", {}).get("welcome"), content.get("formatting")]
 
     for text, formatting, expected in [
             ("Hi all", None, HI), ("Other", None, None), ("O", HI, None), ("Hi all", {}, None)]:
-        assert save("Hi all", only(BOLD)) == [HI] * 3
-        assert save(text, formatting) == [expected] * 3
+        assert save("Hi all", only(BOLD)) == [HI] * 2
+        assert save(text, formatting) == [expected] * 2
 
 
 @pytest.mark.parametrize(("formatting", "field"), [

@@ -54,10 +54,6 @@ export const PAGES = {
         group: 'settings', icon: 'bot', may: manager,
         load: async () => (await queued(() => import('./projects/projects.js'))).openProjects,
     },
-    menus: {
-        may: manager, isRedirect: true,
-        load: async () => (await queued(() => import('./menus/oldaddress.js'))).openMenus,
-    },
     agents: {
         group: 'settings', icon: 'people', may: administrator,
         load: async () => (await queued(() => import('./agents.js'))).openAgents,

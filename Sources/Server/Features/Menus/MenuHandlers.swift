@@ -34,9 +34,8 @@ struct MenuHandlers: Handlers {
 
     private func saveMenuDraft(_ call: APICall) throws(Problem) {
         let project = try call.managedProject().id
-        let saved = state.menu(of: project).draft
         call.decodeOffLoop(API.MenuBody.self) { body throws(Problem) in
-            try body.menu(replacing: saved)
+            try body.menu()
         } completion: { menu throws(Problem) in
             // The state machine would save the draft without the picture.
             let problems = state.problems(of: menu, in: project)

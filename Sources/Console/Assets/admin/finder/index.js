@@ -194,7 +194,7 @@ const featureEntry = (feature, project) => ({
  * search `words`, `text`, `isOff` and `isSuggested`. `project` is an active one that they manage.
  */
 export function entries(project) {
-    const pages = Object.keys(PAGES).filter((name) => !PAGES[name].isRedirect && PAGES[name].may())
+    const pages = Object.keys(PAGES).filter((name) => PAGES[name].may())
         .flatMap((name) => pageEntries(name, project));
     if (!project) return pages;
     return [
