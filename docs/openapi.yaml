@@ -3793,9 +3793,8 @@ paths:
           in: query
           description: >-
             What to do with the rows that may be totals and are in neither `skipLines` nor `countLines`. With `ask`, a
-            preview lists them and leaves them out, and an import is refused. Without this parameter, each gets the
-            warning `possible_total` and is counted, or `skipped_total` if it is named like a total and has no link.
-          schema: {type: string, enum: [ask, skip, count]}
+            preview lists them and leaves them out, and an import is refused.
+          schema: {type: string, enum: [ask, skip, count], default: ask}
         - name: skipLines
           in: query
           description: The lines of rows that are totals, such as `4,7`. They need not be listed as possible totals.

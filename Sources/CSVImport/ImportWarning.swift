@@ -32,7 +32,6 @@ enum Doubt: String, Encodable, Sendable {
     case severalDays = "several_days"
     case splitNumber = "split_number"
     case possibleTotal = "possible_total"
-    case skippedTotal = "skipped_total"
     case unusualRow = "unusual_row"
     case replacedAmount = "replaced_amount"
     case roundedAmount = "rounded_amount"
@@ -87,8 +86,6 @@ enum Doubt: String, Encodable, Sendable {
             "may be one number, but was read as two cells. If so, put quotation marks around it."
         case .possibleTotal:
             "equals the sum of other rows, and is counted too. If it is a total, remove the row."
-        case .skippedTotal:
-            "looks like a total, so its row is left out. If it is spend, name it in countLines."
         case .unusualRow:
             "is in a row whose cells may have moved to other columns. Check that it is the amount, "
                 + "and put quotation marks around values that contain the separator."

@@ -23,8 +23,7 @@ package struct PossibleTotals: Sendable {
     private static let maxListed = 500
     private static let labelCells = 6
 
-    /// Without one, an undecided row only causes a warning, because release 0.4.0 did not ask.
-    package var rule: Rule?
+    package var rule = Rule.ask
     package var byLine: [Int: Decision] = [:]
     private(set) var listed: [API.PossibleTotal] = []
     private(set) var count = 0
@@ -33,7 +32,7 @@ package struct PossibleTotals: Sendable {
 
     /// Lists a row, and returns the user's decision about it.
     mutating func add(_ record: CSVReader.Record, _ columns: SpendColumns) -> Decision? {
-        let decision = byLine[record.line] ?? rule.flatMap { Decision(rawValue: $0.rawValue) }
+        let decision = byLine[record.line] ?? Decision(rawValue: rule.rawValue)
         let names = record.cells.indices.filter { column in
             guard column != columns.amount, column != columns.currency else { return false }
             return column == columns.day || column == columns.link
@@ -51,7 +50,7 @@ package struct PossibleTotals: Sendable {
 
     /// Refuses an import that has a question left.
     package func checkDecided() throws(Problem) {
-        guard rule == .ask, let row = firstUndecided else { return }
+        guard let row = firstUndecided else { return }
         throw .invalidFile(
             "may be a total. Undecided rows: \(undecided).", .required, field: "possibleTotals",
             line: row.line, value: row.label,

@@ -200,11 +200,7 @@ package struct SpendImport: Sendable {
         {
             warn(doubt, columns.link, record.line, name)
         }
-        if decision == .skip || (decision == nil && possibleTotals.rule == .ask) { return nil }
-        if decision == nil, isLabelled {
-            warn(.skippedTotal, columns.amount, record.line, amountText)
-            return nil
-        }
+        guard decision == .count else { return nil }
         func problem(
             _ text: String, _ detail: String, _ rule: Problem.Rule, _ field: String, _ hint: String
         )
@@ -258,7 +254,6 @@ package struct SpendImport: Sendable {
                     units.joined(separator: ", "), "is not one known currency.", .choice,
                     "currency", "Use one code such as USD, XTR or USDT.")
         }
-        if decision == nil { warn(.possibleTotal, columns.amount, record.line, amountText) }
         return Row(
             line: record.line, link: link, currency: currency, day: dayText,
             amount: (amountText, amount))

@@ -15,7 +15,6 @@ extension AdminCommand {
     /// Previews the file, and imports it unless a possible total is undecided.
     func importSpend(_ file: String, into project: String) throws {
         var options = arguments.options
-        options["totals"] = options["totals"] ?? "ask"
         options["link"] = try options["link"].map { try id($0, in: "/api/v1/links", by: ["code"]) }
         for name in ["skip-lines", "count-lines"] {
             options[name] = arguments.all[name]?.joined(separator: ",")

@@ -263,7 +263,7 @@ def test_a_short_year_is_read_nearest_to_today(shared):
     ("ad set", ["{0},ad,5,", "{0},ad,5,A"], [("possible_total", 2)]),
     ("ad set", ["{0},ad,5,A", "{0},ad,5,B", "{1},ad,10,A"], []),
     ("ad set", ["{0},ad,10,A", "{0},ad,10,A toplam", "{0},ad,25,B", "{0},ad,25,B toplam"],
-     [("possible_total", 3)]),
+     [("possible_total", 3), ("possible_total", 5)]),
     ("ad set", ["{0},ad,5,A", "{0},ad,5,B", "{0},ad,5,C", "{0},ad,5,D"], []),
     ("note", ["{0},ad,5,", "{0},ad,5,"], [("repeated_row", 3)]),
     ("amount", ["{0},ad,5.50,9.00"], [("other_amount_column", None)]),
@@ -277,7 +277,9 @@ def test_a_short_year_is_read_nearest_to_today(shared):
 def test_doubtful_spend_is_questioned(shared, last, rows, warnings):
     text = "\n".join([f"day,link,cost (USD),{last}", *rows]).format(DAY, EARLIER)
     result = shared.send("spend", text, preview=1)
-    assert [(each["code"], each.get("line")) for each in result["warnings"]] == warnings
+    found = [(each["code"], each.get("line")) for each in result["warnings"]]
+    found += [("possible_total", each["line"]) for each in result.get("possibleTotals", [])]
+    assert found == warnings
 
 
 @pytest.mark.parametrize(("first", "second", "lines"), [

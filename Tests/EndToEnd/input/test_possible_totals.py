@@ -106,11 +106,11 @@ def test_a_plain_report_raises_no_question(shop, text, amount):
     assert total(send(shop, text, possibleTotals="ask")) == amount
 
 
-def test_a_request_without_a_decision_is_read_as_in_release_0_4_with_a_warning(shop):
+def test_a_request_without_a_decision_counts_nothing_twice(shop):
     text = f"{BY_AD_SET}|~,ad,A,2|~,ad,B,3|~,ad,All,5|@,ad,A,3|@,ad,B,4|@,ad,All,7|@,Total,,14"
-    result = send(shop, text)
-    assert (total(result), codes(result), result["undecidedRows"]) == (
-        24, ["possible_total", "skipped_total"], 3)
+    preview = send(shop, text, preview=1)
+    assert (total(preview), codes(preview), preview["undecidedRows"]) == (12, [], 3)
+    assert (send(shop, text)["field"], stored(shop)) == ("possibleTotals", [])
 
 
 @pytest.mark.parametrize("name", ["Total: Fitness", "Grand"])
@@ -125,7 +125,7 @@ def test_a_campaign_named_like_a_total_can_be_counted(shop, name):
 def test_with_one_link_a_row_that_mentions_a_total_is_not_skipped_unasked(shop):
     text, ad = f"{BY_AD_SET}|@,,Total Fitness,2|@,,Yoga,3", shop.links["ad"]
     assert send(shop, text, possibleTotals="ask", link=ad)["line"] == 2
-    assert total(send(shop, text, link=ad)) == 5
+    assert total(send(shop, text, countLines=2, link=ad)) == 5
     with_total = text + "|@,,Total: Account,5"
     assert total(send(shop, with_total, possibleTotals="count", link=ad)) == 5
 

@@ -157,8 +157,8 @@ struct SpendHandlers: Handlers {
             try call.choice("unknownLinks", of: ["refuse", "skip"], { $0 }) == "skip"
         options.roundsAmounts = try call.number("roundAmounts", default: 0, in: 0...1) == 1
         options.mapping = try call.object("mapping", of: "strings", \.string)
-        options.possibleTotals.rule = try call.choice(
-            "possibleTotals", of: PossibleTotals.Rule.allCases, \.rawValue)
+        options.possibleTotals.rule =
+            try call.choice("possibleTotals", of: PossibleTotals.Rule.allCases, \.rawValue) ?? .ask
         options.possibleTotals.byLine = try lineDecisions(call)
         options.remembered = state.campaignLinks(of: project)
         options.stored = state.adSpend(of: project)
