@@ -4,7 +4,7 @@ import Base
 /// Reads a table as spreadsheets and other programs save it, in pieces of any size, so that its
 /// memory does not depend on the size of the file.
 ///
-/// It finds the encoding, the separator and the header row by itself, and drops empty rows and
+/// It takes UTF-8, finds the separator and the header row by itself, and drops empty rows and
 /// everything above the header. Bytes of a legacy code page become U+FFFD: the caller refuses them
 /// in the cells that it uses, and other columns do no harm.
 package struct CSVReader: Sendable {
@@ -30,6 +30,8 @@ package struct CSVReader: Sendable {
     package enum Failure: Error, Equatable {
         /// It is a spreadsheet's own format, or an archive.
         case workbook
+        /// Its first line shows that it has another encoding.
+        case zeroBytes
         /// No row within `headerBytes` is a header.
         case noHeader
         case unclosedQuote(line: Int)
@@ -61,7 +63,6 @@ package struct CSVReader: Sendable {
     var isData: (@Sendable ([String]) -> Bool)?
     private(set) var isCommaSeparated = false
     private let isHeader: @Sendable ([String]) -> Bool
-    private var stream = UnicodeStream()
     /// The text that waits until the header is found.
     private var start: [UInt8] = []
     private var tokenizer: CSVTokenizer?
@@ -73,7 +74,7 @@ package struct CSVReader: Sendable {
     package mutating func read(_ piece: some Collection<UInt8>, isLast: Bool) throws(Failure)
         -> [Record]
     {
-        var text = stream.decode(piece, isLast: isLast)
+        var text = Array(piece)
         if header == nil {
             start += text
             guard isLast || start.count > Self.headerBytes else { return [] }
@@ -103,6 +104,8 @@ package struct CSVReader: Sendable {
         guard !Self.binarySignatures.contains(where: { text.starts(with: $0) }) else {
             throw .workbook
         }
+        let lineEnd = text.firstIndex { "\r\n".utf8.contains($0) } ?? text.count
+        guard !text.prefix(lineEnd + 2).contains(0) else { throw .zeroBytes }
         for separator in Self.declaredSeparator(text).map({ [$0] }) ?? Self.separators {
             var (trial, records) = (CSVTokenizer(separator: separator), [Record]())
             // An error may be due to the wrong separator. A real one recurs when the file is read.
@@ -151,6 +154,10 @@ extension Problem {
             case .workbook:
                 .invalidFile(
                     "The file is a workbook or an archive.", .type, field: "file",
+                    hint: "Save it as CSV UTF-8.")
+            case .zeroBytes:
+                .invalidFile(
+                    "The file \(TextFile.zeroBytes).", .type, field: "encoding",
                     hint: "Save it as CSV UTF-8.")
             case .noHeader:
                 .invalidFile(

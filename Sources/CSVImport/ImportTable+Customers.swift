@@ -51,7 +51,7 @@ extension ImportTable {
 
     /// A legacy code page cannot be told from another, and a wrong guess would garble names.
     private static func checkEncoding(of bytes: [UInt8]) throws(Problem) {
-        guard TextFile.codeUnit(of: bytes).width == 1 else { return }
+        guard !TextFile.isUTF16(bytes) else { return }
         do {
             _ = try UTF8Span(validating: bytes.span)
         } catch {

@@ -1,5 +1,6 @@
 import APIModels
 import Base
+import Foundation
 
 /// The header and the rows of an imported file. It holds only one piece's rows at a time, and a
 /// copy continues from the same place.
@@ -22,21 +23,30 @@ struct ImportTable: Sendable {
     private var pending: ArraySlice<CSVReader.Record> = []
 
     /// The table as read by the first of `readers` that finds a header; nil if none does.
-    static func find(in bytes: [UInt8], readers: [CSVReader]) throws(Problem) -> ImportTable? {
-        // UTF-32 takes four bytes for each one of the reader's.
-        let start = bytes.prefix(4 * CSVReader.headerBytes + 4)
+    static func find(in file: [UInt8], readers: [CSVReader]) throws(Problem) -> ImportTable? {
+        let bytes = TextFile.isUTF16(file) ? try utf8(ofUTF16: file) : file
+        let start = bytes.prefix(CSVReader.headerBytes + 1)
         for reader in readers {
             var probe = reader
             do {
                 _ = try probe.read(start, isLast: true)
             } catch {
                 // A fault in a row recurs when the whole file is read.
-                if error == .workbook { throw Problem(error) }
+                if error == .workbook || error == .zeroBytes { throw Problem(error) }
             }
             guard let header = probe.header else { continue }
             return ImportTable(bytes, header, reader, isCommaSeparated: probe.isCommaSeparated)
         }
         return nil
+    }
+
+    private static func utf8(ofUTF16 file: [UInt8]) throws(Problem) -> [UInt8] {
+        guard let text = String(bytes: file, encoding: .utf16), file.count.isMultiple(of: 2) else {
+            throw .invalidFile(
+                "The file is not valid UTF-16 text.", .type, field: "encoding",
+                hint: "Save it as CSV UTF-8.")
+        }
+        return Array(text.utf8)
     }
 
     private init(

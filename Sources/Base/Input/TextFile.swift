@@ -1,7 +1,7 @@
 import Foundation
 
-/// A text file that a person saved: UTF-8, UTF-16 or UTF-32, with or without a byte order mark, and
-/// with any line ends. The path `-` is standard input.
+/// A text file that a person saved: UTF-8, or UTF-16 with a byte order mark, with any line ends.
+/// The path `-` is standard input.
 package struct TextFile {
     /// Why a file cannot be used, and how to fix it.
     package struct Failure: Error, CustomStringConvertible {
@@ -19,6 +19,9 @@ package struct TextFile {
         }
     }
 
+    /// Completes a sentence about a file that is valid UTF-8 or UTF-16 only by accident.
+    package static let zeroBytes =
+        "has zero bytes, so it is binary, UTF-32, or UTF-16 without a byte order mark"
     private static let maxBytes = 64 << 20
 
     package let path: String
@@ -34,27 +37,25 @@ package struct TextFile {
     package init(_ path: String, bytes: [UInt8]) throws(Failure) {
         self.path = path
         self.bytes = bytes
-        let (width, isBigEndian) = TextFile.codeUnit(of: bytes)
-        func units<Unit: FixedWidthInteger>(_: Unit.Type) -> [Unit] {
-            stride(from: 0, through: bytes.count - width, by: width).map { start in
-                let unit = bytes[start..<start + width].reduce(Unit.zero) { $0 << 8 | Unit($1) }
-                return isBigEndian ? unit : unit.byteSwapped
-            }
-        }
-        var (scalars, isValid) =
-            switch width {
-            case 4: TextFile.decode(units(UInt32.self), UTF32())
-            case 2: TextFile.decode(units(UInt16.self), UTF16())
-            default: TextFile.decode(bytes, UTF8())
-            }
-        guard isValid, bytes.count % width == 0 else {
+        let isUTF16 = TextFile.isUTF16(bytes)
+        // Foundation ignores half a code unit at the end.
+        guard var decoded = String(bytes: bytes, encoding: isUTF16 ? .utf16 : .utf8),
+            !isUTF16 || bytes.count.isMultiple(of: 2)
+        else {
+            let valid = String(decoding: bytes, as: UTF8.self).prefix { $0 != "\u{fffd}" }
             throw Failure(
-                path: path, line: scalars.count { $0 == "\n" } + 1,
+                path: path, line: valid.count(where: \.isNewline) + 1,
                 detail: "is not valid UTF-8 or UTF-16 text; save the file as UTF-8")
         }
+        guard !decoded.utf8.contains(0) else {
+            throw Failure(
+                path: path, line: 1, detail: "\(TextFile.zeroBytes); save the file as UTF-8")
+        }
         // DOS tools end a file with Ctrl-Z.
-        if scalars.last == "\u{1a}" { scalars.removeLast() }
-        text = String(String.UnicodeScalarView(scalars.drop { $0 == "\u{feff}" }))
+        if decoded.last == "\u{1a}" { decoded.removeLast() }
+        text = Substring(decoded.unicodeScalars.drop { $0 == "\u{feff}" })
+            .split(omittingEmptySubsequences: false) { $0 == "\r\n" || $0 == "\r" }
+            .joined(separator: "\n")
     }
 
     /// The first line that is not blank, trimmed: a password, token or secret.
@@ -88,36 +89,9 @@ package struct TextFile {
         throw failure("it is larger than \(maxBytes >> 20) MiB")
     }
 
-    /// The size and byte order of a code unit. Without a byte order mark, the zero bytes of a first
-    /// ASCII character identify the encoding.
-    package static func codeUnit(of bytes: [UInt8]) -> (width: Int, isBigEndian: Bool) {
-        if bytes.starts(with: [0, 0]) { return (4, true) }
-        if bytes.starts(with: [0xfe, 0xff]) || bytes.first == 0 { return (2, true) }
-        guard bytes.starts(with: [0xff, 0xfe]) || bytes.dropFirst().first == 0 else {
-            return (1, false)
-        }
-        return (bytes.dropFirst(2).starts(with: [0, 0]) ? 4 : 2, false)
-    }
-
-    /// The scalars before the first error or NUL, with every line end as a line feed.
-    private static func decode<Codec: UnicodeCodec>(
-        _ units: [Codec.CodeUnit], _ codec: Codec
-    ) -> ([Unicode.Scalar], Bool) {
-        var (codec, input) = (codec, units.makeIterator())
-        var scalars: [Unicode.Scalar] = []
-        var followsReturn = false
-        while true {
-            switch codec.decode(&input) {
-            case .emptyInput: return (scalars, true)
-            case .error: return (scalars, false)
-            case .scalarValue(let scalar):
-                if scalar == "\0" { return (scalars, false) }
-                if !(followsReturn && scalar == "\n") {
-                    scalars.append(scalar == "\r" ? "\n" : scalar)
-                }
-                followsReturn = scalar == "\r"
-            }
-        }
+    /// Whether the bytes begin with a byte order mark of UTF-16.
+    package static func isUTF16(_ bytes: [UInt8]) -> Bool {
+        bytes.starts(with: [0xff, 0xfe]) || bytes.starts(with: [0xfe, 0xff])
     }
 }
 

@@ -115,8 +115,9 @@ package struct Preflight {
         ]
         for case let file? in files {
             // OpenSSL reports a file that cannot be read.
-            guard let bytes = try? TextFile.bytes(of: file), TextFile.codeUnit(of: bytes).width > 1
-            else { continue }
+            guard let bytes = try? TextFile.bytes(of: file), bytes.prefix(4).contains(0) else {
+                continue
+            }
             throw ConfigurationError(
                 file: file, path: "", detail: "line 1: is not UTF-8; save the PEM file as UTF-8")
         }

@@ -14,8 +14,7 @@ SAVED = {
     "cr": lambda text: text.replace("\n", "\r").encode(),
     "bom": lambda text: codecs.BOM_UTF8 + text.replace("\n", "\r\n").encode(),
     "utf-16": lambda text: text.replace("\n", "\r\n").encode("utf-16"),
-    "utf-16-be without bom": lambda text: text.encode("utf-16-be"),
-    "utf-32": lambda text: text.encode("utf-32"),
+    "utf-16-be": lambda text: codecs.BOM_UTF16_BE + text.encode("utf-16-be"),
     "padded": lambda text: ("\n \t" + text.replace("\n", " \u00a0\n") + "\n\n").encode(),
 }
 
@@ -68,6 +67,9 @@ def test_every_file_is_read_as_it_was_saved(windows, form, tmp_path):
 
 @pytest.mark.parametrize(("content", "expected"), [
     (b'{\n"cluster": "caf\xe9"}', "line 2: is not valid UTF-8 or UTF-16 text; save the file as"),
+    ("{}".encode("utf-16") + b"\n", "line 1: is not valid UTF-8 or UTF-16 text"),
+    *(("{}".encode(name), "line 1: has zero bytes, so it is binary, UTF-32, or UTF-16 without a")
+      for name in ("utf-16-le", "utf-16-be", "utf-32")),
     (b'{\r\n"node": 1,\r\n}', "line 3: is not valid JSON; remove the comma"),
     (b'{\n// one\n"node": 1}', "line 2: is not valid JSON; remove the comment"),
     ("{\n“node”: 1}".encode(), "line 2: is not valid JSON; use straight double quotes"),

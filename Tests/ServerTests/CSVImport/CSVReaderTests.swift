@@ -1,3 +1,4 @@
+import Foundation
 import Testing
 
 @testable import APIModels
@@ -29,15 +30,22 @@ import Testing
         }
     }
 
-    @Test(arguments: ["", "\u{feff}"], [false, true])
-    func `UTF-16 is read in pieces that split characters`(mark: String, isBigEndian: Bool) throws {
-        let bytes = (mark + Self.table).utf16.flatMap { unit in
-            let pair = [UInt8(unit >> 8), UInt8(unit & 0xff)]
-            return isBigEndian ? pair : [pair[1], pair[0]]
-        }
-        let records = try read(bytes, piece: 1)
+    @Test(arguments: [String.Encoding.utf16LittleEndian, .utf16BigEndian])
+    func `UTF-16 with a byte order mark gives the same cells`(encoding: String.Encoding) throws {
+        let bytes = Array(try #require(("\u{feff}" + Self.table).data(using: encoding)))
+        let reader = CSVReader { $0.first == "id" }
+        let records = try #require(try ImportTable.find(in: bytes, readers: [reader])).sample
         #expect(records.map(\.cells) == Self.cells)
         #expect(records.map(\.line) == [2, 4])
+    }
+
+    @Test(arguments: [String.Encoding.utf16LittleEndian, .utf16BigEndian, .utf32])
+    func `Another encoding is named as the cause`(encoding: String.Encoding) throws {
+        let bytes = Array(try #require("姓名\n李\n".data(using: encoding)))
+        let problem = #expect(throws: Problem.self) {
+            try ImportTable.find(in: bytes, readers: [CSVReader { _ in true }])
+        }
+        #expect(problem?.field == "encoding")
     }
 
     @Test func `A space after a quoted word is kept`() throws {
