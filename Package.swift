@@ -99,7 +99,7 @@ let package = Package(
             name: "Console", exclude: ["README.md", "Assets"], swiftSettings: byteLoops,
             plugins: ["EmbedAssets"]),
         // The node and its command-line client.
-        room("Base", ["Crypto", "Raft", "RoutingModel", "Transport", "Wire"]),
+        room("Base", ["CLinux", "Crypto", "HTTP", "Raft", "RoutingModel", "Transport", "Wire"]),
         room("HTTPService", ["Base", "HTTP", "Transport", "Wire"]),
         room("Peers", ["Base", "Crypto", "Raft", "Transport", "Wire"]),
         room("AdminCLI", ["Base", "Crypto", "HTTP", "RoutingModel", "Transport", "Wire"], small),

@@ -1,3 +1,4 @@
+import CLinux
 import Glibc
 import Wire
 
@@ -65,57 +66,29 @@ package enum RFC3339 {
     /// Milliseconds since 1970 of a time such as `2026-11-21T10:00:00Z` or
     /// `2026-11-21t15:45:00.123456+05:45`; nil if the text is not such a time.
     package static func milliseconds(_ text: String) -> Int64? {
-        let bytes = Array(text.utf8)
+        let bytes = Array(text.uppercased().utf8)
         guard bytes.count >= 20, let day = day(String(decoding: bytes[..<10], as: UTF8.self)),
-            "Tt ".utf8.contains(bytes[10]), let minutes = minutes(bytes[11..<16]),
-            bytes[16] == UInt8(ascii: ":"), let second = number(bytes[17..<19]), second <= 60
+            "T ".utf8.contains(bytes[10]), let clock = tm(bytes[11..<19], "%H:%M:%S")
         else { return nil }
-        var rest = bytes[19...]
-        var fraction: Int64 = 0
-        if rest.first == UInt8(ascii: ".") {
-            let digits = rest.dropFirst().prefix(while: \.isDigit)
-            guard let leading = number(digits.prefix(3)) else { return nil }
-            fraction = leading * [100, 10, 1][min(digits.count, 3) - 1]
-            rest = rest[digits.endIndex...]
-        }
-        guard let offset = offsetMinutes(rest) else { return nil }
-        let seconds = (day * 1440 + minutes - offset) * 60 + second
-        let result = seconds * 1000 + fraction
+        // `strptime` reads no fraction, and an unescaped + in a query arrives as a space.
+        let digits = bytes[20...].prefix { bytes[19] == UInt8(ascii: ".") && $0.isDigit }
+        var zone = bytes[(digits.isEmpty ? 19 : digits.endIndex)...]
+        if zone.first == UInt8(ascii: " ") { zone[zone.startIndex] = UInt8(ascii: "+") }
+        guard zone.count == 1 || zone.count == 6, let offset = tm(zone, "%z")?.tm_gmtoff,
+            abs(offset) < 86_400,
+            let fraction = Int64((String(decoding: digits, as: UTF8.self) + "000").prefix(3))
+        else { return nil }
+        let seconds = Int64((clock.tm_hour * 60 + clock.tm_min) * 60 + clock.tm_sec)
+        let result = (day * 86_400 + seconds - Int64(offset)) * 1000 + fraction
         return printable.contains(result) ? result : nil
     }
 
     /// Days since 1970 of a date such as `2026-11-21`; nil if the text is not such a date.
-    package static func day(_ text: String) -> Int64? {
-        let bytes = Array(text.utf8)
-        guard bytes.count == 10, bytes[4] == UInt8(ascii: "-"), bytes[7] == UInt8(ascii: "-"),
-            let year = number(bytes[..<4]), let month = number(bytes[5..<7]),
-            let day = number(bytes[8...]), Gregorian.exists(year: year, month: month, day: day)
-        else { return nil }
-        return Gregorian.days(year: year, month: month, day: day)
-    }
-
-    private static func offsetMinutes(_ bytes: ArraySlice<UInt8>) -> Int64? {
-        guard let sign = bytes.first else { return nil }
-        if "Zz".utf8.contains(sign) { return bytes.count == 1 ? 0 : nil }
-        // An unescaped + in a query arrives as a space.
-        guard "+ -".utf8.contains(sign), let minutes = minutes(bytes.dropFirst()) else {
-            return nil
-        }
-        return sign == UInt8(ascii: "-") ? -minutes : minutes
-    }
-
-    /// The minutes of `05:45`.
-    private static func minutes(_ bytes: ArraySlice<UInt8>) -> Int64? {
-        guard bytes.count == 5, bytes[bytes.startIndex + 2] == UInt8(ascii: ":"),
-            let hour = number(bytes.prefix(2)), let minute = number(bytes.suffix(2)), hour < 24,
-            minute < 60
-        else { return nil }
-        return hour * 60 + minute
-    }
-
-    private static func number(_ digits: ArraySlice<UInt8>) -> Int64? {
-        guard !digits.isEmpty, digits.allSatisfy(\.isDigit) else { return nil }
-        return digits.reduce(0) { $0 * 10 + Int64($1 - 48) }
+    package static func day(_ date: String) -> Int64? {
+        guard var fields = tm(date.utf8, "%Y-%m-%d") else { return nil }
+        let seconds = Int64(timegm(&fields))
+        // The C library also accepts 2026-02-30 and 26-1-2.
+        return text(milliseconds: seconds * 1000).prefix(10) == date ? seconds / 86_400 : nil
     }
 
     private static func pad(_ value: Int64, _ width: Int) -> String {
@@ -143,11 +116,17 @@ package enum HTTPDate {
 
     /// Reads the form that `text` writes; nil for anything else.
     package static func milliseconds(_ text: String) -> Int64? {
-        let parts = text.split(separator: " ")
-        guard parts.count == 6, parts[5] == "GMT",
-            let month = months.firstIndex(of: String(parts[2])).map({ $0 + 1 })
-        else { return nil }
-        return RFC3339.milliseconds(
-            "\(parts[3])-\(month < 10 ? "0" : "")\(month)-\(parts[1])T\(parts[4])Z")
+        guard var fields = tm(text.utf8, "%a, %d %b %Y %H:%M:%S GMT") else { return nil }
+        return Int64(timegm(&fields)) * 1000
+    }
+}
+
+extension tm {
+    /// The fields of a text that has this format of `strptime`, and nothing after it.
+    fileprivate init?(_ text: some Collection<UInt8>, _ format: String) {
+        var fields = tm()
+        let count = linux_parse_time(String(decoding: text, as: UTF8.self), format, &fields)
+        guard count == text.count else { return nil }
+        self = fields
     }
 }

@@ -1,3 +1,4 @@
+import Foundation
 import Transport
 
 /// The parts of an `http` or `https` base URL that a client needs.
@@ -39,40 +40,16 @@ package struct ServiceURL: Hashable, Sendable {
 
     /// Reads `scheme://host[:port][/path]`; nil for anything else (userinfo, query, fragment).
     package init?(_ text: String) {
-        var rest = Substring(text)
-        if rest.prefix(8).lowercased() == "https://" {
-            isSecure = true
-            rest = rest.dropFirst(8)
-        } else if rest.prefix(7).lowercased() == "http://" {
-            isSecure = false
-            rest = rest.dropFirst(7)
-        } else {
-            return nil
-        }
-        guard !rest.contains(where: { "?#@ \\".contains($0) }), rest.utf8.allSatisfy({ $0 > 32 })
+        guard let url = URLComponents(string: text), url.percentEncodedUser == nil,
+            url.percentEncodedQuery == nil, url.percentEncodedFragment == nil,
+            !text.utf8.contains(where: { $0 <= 0x20 || $0 == UInt8(ascii: "\\") }),
+            let scheme = url.scheme?.lowercased(), scheme == "http" || scheme == "https",
+            let name = url.encodedHost?.trimmingCharacters(in: ["[", "]"]), !name.isEmpty,
+            let written = url.rangeOfPort == nil ? (scheme == "https" ? 443 : 80) : url.port,
+            let number = UInt16(exactly: written), number > 0
         else { return nil }
-        let slash = rest.firstIndex(of: "/") ?? rest.endIndex
-        var authority = rest[..<slash]
-        var path = String(rest[slash...])
+        (isSecure, host, port) = (scheme == "https", name.lowercased(), number)
+        path = url.percentEncodedPath
         while path.hasSuffix("/") { path.removeLast() }
-        self.path = path
-        if authority.hasPrefix("[") {
-            guard let end = authority.firstIndex(of: "]") else { return nil }
-            host = String(authority[authority.index(after: authority.startIndex)..<end])
-            authority = authority[authority.index(after: end)...]
-        } else {
-            let colon = authority.firstIndex(of: ":") ?? authority.endIndex
-            host = String(authority[..<colon])
-            authority = authority[colon...]
-        }
-        if authority.isEmpty {
-            port = isSecure ? 443 : 80
-        } else {
-            guard authority.hasPrefix(":"), let number = UInt16(authority.dropFirst()), number > 0
-            else { return nil }
-            port = number
-        }
-        guard !host.isEmpty else { return nil }
-        host = host.lowercased()
     }
 }

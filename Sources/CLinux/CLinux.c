@@ -12,6 +12,7 @@
 #include <sys/epoll.h>
 #include <sys/eventfd.h>
 #include <sys/socket.h>
+#include <time.h>
 #include <unistd.h>
 
 _Static_assert(LINUX_READABLE == EPOLLIN, "EPOLLIN");
@@ -133,4 +134,9 @@ int linux_spawn(char *const *arguments, char *const *environment, int *pid, int 
     if (error) close(ends[0]);
     *output = ends[0];
     return error;
+}
+
+long linux_parse_time(const char *text, const char *format, void *fields) {
+    const char *end = strptime(text, format, fields);
+    return end ? end - text : -1;
 }

@@ -24,7 +24,10 @@ public struct ProxyURL: Hashable, Sendable, CustomStringConvertible {
     package var credentials: Credentials?
 
     /// SOCKS5 gives the user name and the password one length byte each.
-    private static let maxSOCKSCredentialBytes = 255
+    private static let maxSOCKSBytes = 255
+    private static let malformed = Invalid(
+        detail: "must be a proxy URL such as http://proxy.example:3128 or "
+            + "socks5://user:password@proxy.example:1080, with percent-encoded credentials")
 
     /// `scheme://host:port`.
     public var description: String {
@@ -33,48 +36,31 @@ public struct ProxyURL: Hashable, Sendable, CustomStringConvertible {
 
     /// Parses `[scheme://][user[:password]@]host[:port][/]`. The default scheme is `http`.
     package init(_ text: String) throws(Invalid) {
-        var rest = Substring(text.trimmingCharacters(in: .whitespacesAndNewlines))
-        scheme = .http
-        if let separator = rest.range(of: "://") {
-            switch rest[..<separator.lowerBound].lowercased() {
-            case "http": break
-            case "socks", "socks5", "socks5h": scheme = .socks5
-            default:
-                throw Invalid(detail: "has an unsupported scheme; use http:// or socks5://")
-            }
-            rest = rest[separator.upperBound...]
+        let typed = text.trimmingCharacters(in: .whitespacesAndNewlines)
+        let whole = typed.contains("://") ? typed : "http://\(typed)"
+        guard var url = URLComponents(string: whole, encodingInvalidCharacters: false) else {
+            throw Self.malformed
         }
-        if let at = rest.lastIndex(of: "@") {
-            credentials = try Self.credentials(rest[..<at], for: scheme)
-            rest = rest[rest.index(after: at)...]
+        switch url.scheme?.lowercased() {
+        case "http": scheme = .http
+        case "socks", "socks5", "socks5h": scheme = .socks5
+        default: throw Invalid(detail: "has an unsupported scheme; use http:// or socks5://")
         }
-        guard let address = ServiceURL("http://\(rest)"), address.path.isEmpty else {
-            throw Invalid(
-                detail: "must be a proxy URL such as http://proxy.example:3128 or "
-                    + "socks5://user:password@proxy.example:1080")
-        }
-        let hasPort = rest.reversed().prefix { $0 != "]" }.contains(":")
-        host = address.host
-        port = hasPort || scheme == .http ? address.port : 1080
-    }
-
-    private static func credentials(
-        _ text: Substring, for scheme: Scheme
-    ) throws(Invalid) -> Credentials? {
-        guard !text.isEmpty else { return nil }
-        let colon = text.firstIndex(of: ":") ?? text.endIndex
-        guard let user = String(text[..<colon]).removingPercentEncoding,
-            let password = String(text[colon...].dropFirst()).removingPercentEncoding
+        let (user, password) = (url.user ?? "", url.password ?? "")
+        guard scheme != .socks5 || max(user.utf8.count, password.utf8.count) <= Self.maxSOCKSBytes
         else {
             throw Invalid(
-                detail: "has an invalid percent escape in its credentials; write % as %25")
-        }
-        let longest = max(user.utf8.count, password.utf8.count)
-        guard scheme != .socks5 || longest <= maxSOCKSCredentialBytes else {
-            throw Invalid(
                 detail: "has a user name or password above the SOCKS5 limit of "
-                    + "\(maxSOCKSCredentialBytes) bytes")
+                    + "\(Self.maxSOCKSBytes) bytes")
         }
-        return Credentials(user: user, password: password)
+        if !(user + password).isEmpty { credentials = Credentials(user: user, password: password) }
+        let hasPort = url.rangeOfPort != nil
+        guard !hasPort || url.port != nil else { throw Self.malformed }
+        (url.scheme, url.user, url.password) = ("http", nil, nil)
+        guard let address = url.string.flatMap(ServiceURL.init), address.path.isEmpty else {
+            throw Self.malformed
+        }
+        host = address.host
+        port = hasPort || scheme == .http ? address.port : 1080
     }
 }

@@ -1,3 +1,4 @@
+import HTTP
 import Wire
 
 /// Finds the wallet addresses in a text, in time proportional to its length.
@@ -18,7 +19,7 @@ package struct WalletSearch {
 
     /// The addresses in `text`, also if it is percent-encoded, as in a URL.
     package static func addresses(in text: Text) -> [WalletAddress] {
-        let decoded = percentDecoded(text)
+        let decoded = Text(URLEncoding.decode(text.utf8))
         return (decoded == text ? [text] : [text, decoded]).flatMap { text in
             let search = WalletSearch(text)
             return search.withLongChecksum() + search.withoutLongChecksum()
@@ -201,20 +202,5 @@ package struct WalletSearch {
 
     private func isAlphanumeric(_ index: Int) -> Bool {
         index < visible.count && Digits.alphanumeric[Int(visible[index])] != nil
-    }
-
-    private static func percentDecoded(_ text: Text) -> Text {
-        var (rest, decoded) = (text.utf8[...], Text(""))
-        while let byte = rest.popFirst() {
-            if byte == UInt8(ascii: "%"), rest.count >= 2,
-                let digits = Digits.values(of: rest.prefix(2), in: Digits.hex)
-            {
-                decoded.utf8.append(digits[0] << 4 | digits[1])
-                rest = rest.dropFirst(2)
-            } else {
-                decoded.utf8.append(byte)
-            }
-        }
-        return decoded
     }
 }

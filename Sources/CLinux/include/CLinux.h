@@ -33,6 +33,8 @@ int linux_eventfd(void);
 int linux_accept(int listener, void *address, uint32_t *length);
 /// A non-blocking, close-on-exec TCP socket of an address family, or -1.
 int linux_tcp_socket(int family);
+/// Calls strptime with `fields`, a struct tm; the number of bytes that it has read, or -1.
+long linux_parse_time(const char *text, const char *format, void *fields);
 /// Sends without SIGPIPE; bytes sent, or -1.
 long linux_send(int fd, const void *bytes, long count);
 /// The two ends of a non-blocking, close-on-exec pipe: reader, writer; 0, or -1.

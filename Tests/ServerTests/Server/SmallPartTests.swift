@@ -101,7 +101,8 @@ import Wire
     @Test(arguments: [
         "", "2026-11-21", "2026-11-21T00:00:00", "2026-13-01T00:00:00Z", "2026-02-30T00:00:00Z",
         "2026-11-21T24:00:00Z", "2026-11-21T00:00:00.Z", "2026-11-21_00:00:00Z",
-        "2026-11-21T00:00:00+01:00Z",
+        "2026-11-21T00:00:00+01:00Z", "26-11-21T00:00:00.00Z", "2026-11-21T00:00:00+24:00",
+        "2026-11-21T00:00:00+01", "2026-11-21T00:00:00Z\0",
     ])
     func `what is no time is refused`(text: String) {
         #expect(RFC3339.milliseconds(text) == nil)
@@ -110,6 +111,14 @@ import Wire
     @Test func `a fraction may be short`() {
         #expect(RFC3339.milliseconds("1970-01-01T00:00:01.5Z") == 1500)
         #expect(RFC3339.milliseconds("1970-01-01T00:00:01Z") == 1000)
+    }
+
+    @Test(arguments: [
+        "1970-01-01t00:00:01.23456789012z", "1970-01-01T05:45:01.234+05:45",
+        "1970-01-01T05:45:01.234 05:45", "1969-12-31T23:30:01.234-00:30",
+    ])
+    func `an offset and a long fraction are read`(text: String) {
+        #expect(RFC3339.milliseconds(text) == 1234)
     }
 
     @Test func `the date of HTTP`() {
@@ -294,6 +303,7 @@ import Wire
     @Test(arguments: [
         "", "api.telegram.org", "ftp://x", "http://", "http://user@host", "http://host:0",
         "http://host:70000", "http://host/?q", "http://ho st", "http://[::1",
+        "http://host:99999999999999999999", "http://:secret@host", "http://host/#", "http:host",
     ])
     func `what is no base URL`(text: String) {
         #expect(ServiceURL(text) == nil)
