@@ -106,7 +106,11 @@ def test_early_text_replaces_an_unseen_value_only_if_the_agent_confirms(office):
         expect(page.locator(".profile-overtaken")).to_contain_text("has the value “Key account”")
         expect(remark).to_have_value(INTERNAL)
         wait_remark(desk, "Key account")
-        button(page, "Discard my change" if case == "discard" else "Replace it").click()
+        if case == "replace":
+            page.keyboard.press("Tab")
+            page.keyboard.press("Enter")
+        else:
+            button(page, "Discard my change" if case == "discard" else "Replace it").click()
         expect(page.locator(".profile[data-unsaved]")).to_have_count(0)
         expect(remark).to_have_value("Key account" if case == "discard" else INTERNAL)
         wait_remark(desk, remark.input_value())
@@ -148,7 +152,12 @@ def test_a_click_away_from_the_fields_still_keeps_the_composer(office):
     for target in (".panel dt", ".panel .tag:visible", ".message.theirs .text"):
         page.locator(target).first.click()
         page.keyboard.type("1")
-    expect(reply_box(page)).to_have_js_property("value", "111")
+    stop_clock(page)
+    place = place_of(page.get_by_label("Remark"))
+    page.keyboard.press("Alt+i")
+    page.mouse.click(*place)
+    page.keyboard.type("2")
+    expect(reply_box(page)).to_have_js_property("value", "1112")
 
 
 def test_text_for_a_dialog_that_cannot_open_goes_nowhere(office):
@@ -183,13 +192,56 @@ def test_text_for_a_dialog_of_a_session_that_is_loading_goes_nowhere(office):
 
 
 @pytest.mark.parametrize(("module", "control"), [
+    ("details/profile.js", ".panel dt >> nth=0"), ("customer-schema", ".panel dt >> nth=0"),
     ("finder/finder.js", ".navfind"), ("richtext/emoji.js", ".composer [aria-label=Emoji]"),
     ("details/details.js", ".panel"), ("inbox/search.js", ".finding [aria-expanded]")])
 def test_text_for_a_part_whose_code_is_loading_goes_nowhere(office, module, control):
+    set_fields(office, FIELDS)
     desk = TwoSessions(office, prepare=lambda page: hold(page, f"**/{module}"))
     expect(reply_box(desk.page)).to_be_focused()
     type_at(desk.page, place_of(desk.page.locator(control)))
     expect_nothing_sent(desk)
+
+
+def test_a_click_where_a_loading_dialog_will_be_returns_no_focus(office):
+    desk = TwoSessions(office, prepare=lambda page: hold(page, "**/transfer.js"))
+    button(desk.page, "Transfer").click()
+    type_at(desk.page, place_of(desk.page.locator(".talk .scroll")))
+    expect_nothing_sent(desk)
+
+
+def test_text_for_the_edit_of_a_note_goes_nowhere_if_its_control_has_just_gone(office):
+    desk = TwoSessions(office)
+    page, dialog = desk.page, desk.page.get_by_role("dialog")
+    stop_clock(page)
+    for case in desk.cases("button", "dialog"):
+        office.api_of("Ana").post(
+            f"/api/v1/sessions/{desk.session()['id']}/remarks", {"text": "Owes money"})
+        edit = button(page.get_by_role("log"), "Edit")
+        edit.hover()
+        place = place_of(edit)
+        if case == "button":
+            desk.writes("Any news?")
+            expect(page.get_by_role("log")).to_contain_text("Any news?")
+        else:
+            edit.click()
+            dialog.locator("textarea").fill("Owes nothing")
+            place = place_of(dialog.locator("textarea"))
+            page.keyboard.press("Control+Enter")
+            expect(dialog).to_have_count(0)
+        type_at(page, place)
+        expect_nothing_sent(desk)
+
+
+def test_the_fields_keep_their_places_when_the_profile_arrives(office):
+    office.admin.put(f"/api/v1/projects/{office.project}", {"dedicatedAgents": True})
+    set_fields(office, FIELDS, tags=[{"name": "VIP"}])
+    page = TwoSessions(office).page
+    let_go = reopen_without_profile(page)
+    place = place_of(page.get_by_label("Remark"))
+    let_go()
+    expect(button(page, "Add tag")).to_be_visible()
+    assert place_of(page.get_by_label("Remark")) == place
 
 
 def test_text_for_a_dialog_that_is_being_saved_goes_nowhere(office):

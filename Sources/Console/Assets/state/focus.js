@@ -92,6 +92,14 @@ export function openSession(address) {
 }
 
 /**
+ * The dialog that the agent is waiting for, with the session for which it was requested.
+ * @type {{ id: string | null } | null}
+ */
+let awaited = null;
+
+export const isDialogLoading = () => awaited?.id === state.route.id;
+
+/**
  * Opens a dialog once its code or data has loaded. Meanwhile no field has the focus, so none gets
  * the keys that are meant for the dialog.
  * @template Loaded
@@ -102,7 +110,11 @@ export async function openWhenLoaded(loading, open) {
     countInput();
     const [action, before] = [beginAction(), document.activeElement];
     leaveField();
-    const loaded = await loading;
+    const request = { id: state.route.id };
+    awaited = request;
+    const loaded = await Promise.resolve(loading).finally(() => {
+        if (awaited === request) awaited = null;
+    });
     if (document.querySelector('dialog[open]')) return;
     if (!action.isAwaited()) {
         inform(t('action.lateDialog.title'), { detail: t('action.lateDialog.text') });

@@ -17,11 +17,12 @@ function featureRow(key, feature, failure, open) {
     }
 
     function row(each) {
-        const { data, module, retry } = !isErased(each) && !talk(each.id).isGone
+        const { data, module, loading, retry } = !isErased(each) && !talk(each.id).isGone
             && feature(each.project) || {};
         if (!data) {
             stop();
-            return retry && { key, stamp: retry, part: () => notLoaded(retry) };
+            if (retry) return { key, stamp: retry, part: () => notLoaded(retry) };
+            return loading && { key, part: () => h('div', { 'aria-busy': 'true', hidden: true }) };
         }
         card ??= open(module, each);
         card.draw(each, data);

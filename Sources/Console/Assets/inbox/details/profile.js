@@ -175,7 +175,9 @@ export function profileCard({ id, project: projectID, customer }) {
         requested = wanted;
         const mayEdit = (manages(projectID) || may(projectID, 'reply'))
             && isInUse(project(projectID));
-        const isOff = !known || !mayEdit;
+        // While the profile loads, these rows are invisible but keep their space.
+        const isOff = !mayEdit || (!known && hasFailed);
+        const unknownAgent = dedicatedAgents && !hasFailed ? null : undefined;
         set(node, {
             'aria-busy': String(!known && !hasFailed), 'data-unsaved': saving + edits().size > 0,
         });
@@ -184,7 +186,8 @@ export function profileCard({ id, project: projectID, customer }) {
         tags.draw(schema.tags.map(({ name }) => name), known?.data.tags ?? [], isOff);
         chatTags.hidden = !known?.data.chatTags;
         setText(chatTags, t('profile.chatTags', { tags: known?.data.chatTags?.join(', ') }));
-        dedicated.draw(known?.data.dedicatedAgent, members, isOff || !manages(projectID));
+        dedicated.draw(known ? known.data.dedicatedAgent : unknownAgent, members,
+            isOff || !known || !manages(projectID));
         drawFields(schema.fields, !mayEdit);
     }
 

@@ -66,13 +66,18 @@ export function fieldRow(field, { work, read, save, name }) {
             discard();
             return;
         }
+        const needsConsent = () => {
+            if (!isEarly || [undefined, null, value].includes(stored)) return false;
+            if (!node.checkVisibility()) warn(notSaved, unseenText(), work.id);
+            return true;
+        };
+        if (needsConsent()) return;
         keep({ text: edit.text, base: edit.base, isSaving: true, sent: value });
         const isNewest = () => current()?.isSaving && current().sent === value;
         try {
             if (isEarly) stored = await read(key);
-            if (isEarly && stored !== null && stored !== value) {
+            if (needsConsent()) {
                 keep(current() && { text: current().text });
-                if (!node.checkVisibility()) warn(notSaved, unseenText(), work.id);
                 return;
             }
             await save({ fields: { [key]: value } }, `${label}: ${valueText(field, value)}`);
@@ -89,6 +94,8 @@ export function fieldRow(field, { work, read, save, name }) {
 
     function replace() {
         keep({ ...current(), base: stored });
+        // The button is about to disappear.
+        control.focus();
         commit();
     }
 
