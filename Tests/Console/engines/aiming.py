@@ -63,6 +63,7 @@ class Aiming:
         marker = self.shift.record.new_marker("profile", self.shift.user)
         self.tab.click_at(point)
         self.tab.type(marker)
+        assert not self.shift.has(".composer :focus"), f"{marker} went into the composer"
         self.tab.press("Enter")
         return marker
 
