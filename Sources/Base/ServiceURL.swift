@@ -42,7 +42,8 @@ package struct ServiceURL: Hashable, Sendable {
     package init?(_ text: String) {
         guard let url = URLComponents(string: text), url.percentEncodedUser == nil,
             url.percentEncodedQuery == nil, url.percentEncodedFragment == nil,
-            !text.utf8.contains(where: { $0 <= 0x20 || $0 == UInt8(ascii: "\\") }),
+            // Foundation would escape the characters that a path must not have.
+            text.hasSuffix(url.percentEncodedPath),
             let scheme = url.scheme?.lowercased(), scheme == "http" || scheme == "https",
             let name = url.encodedHost?.trimmingCharacters(in: ["[", "]"]), !name.isEmpty,
             let written = url.rangeOfPort == nil ? (scheme == "https" ? 443 : 80) : url.port,

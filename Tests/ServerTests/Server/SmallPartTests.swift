@@ -304,6 +304,7 @@ import Wire
         "", "api.telegram.org", "ftp://x", "http://", "http://user@host", "http://host:0",
         "http://host:70000", "http://host/?q", "http://ho st", "http://[::1",
         "http://host:99999999999999999999", "http://:secret@host", "http://host/#", "http:host",
+        "http://host/…", "http://host/a b", "http://host/\r\n", "http://host\\a",
     ])
     func `what is no base URL`(text: String) {
         #expect(ServiceURL(text) == nil)
