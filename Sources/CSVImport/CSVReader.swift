@@ -104,7 +104,7 @@ package struct CSVReader: Sendable {
         guard !Self.binarySignatures.contains(where: { text.starts(with: $0) }) else {
             throw .workbook
         }
-        let lineEnd = text.firstIndex { "\r\n".utf8.contains($0) } ?? text.count
+        let lineEnd = text.firstIndex(of: UInt8(ascii: "\n")) ?? text.count
         guard !text.prefix(lineEnd + 2).contains(0) else { throw .zeroBytes }
         for separator in Self.declaredSeparator(text).map({ [$0] }) ?? Self.separators {
             var (trial, records) = (CSVTokenizer(separator: separator), [Record]())
