@@ -38,7 +38,7 @@ export const isAimedElsewhere = () => isElsewhere || isDialogLoading();
 export function noteFieldPlaces() {
     const at = performance.now();
     // Only the agent closes a panel that has a session.
-    const isClosed = document.querySelector('.panel:not([hidden])')?.checkVisibility() === false;
+    const isClosed = document.querySelector('.panel:not([hidden])')?.clientWidth === 0;
     for (const [key, place] of places) {
         if (at - place.at > REACTION || (isClosed && key !== 'dialog')) places.delete(key);
     }

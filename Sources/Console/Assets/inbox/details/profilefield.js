@@ -1,6 +1,6 @@
 // One field of the profile card. It is saved on Enter and when it loses the focus. Until then, the
-// agent's text is an edit, which live updates never replace. A field takes text before its value has
-// loaded, but such an edit replaces a value only if the agent confirms that.
+// agent's text is an edit, which live updates never replace. A field takes text before its value
+// has loaded, but such an edit replaces a value only if the agent confirms that.
 
 import { h, icon, set } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
