@@ -39,7 +39,8 @@ def start_with_history(cluster: Cluster) -> Seeded:
     admin = administrator(first.url, cluster.admin_password)
     admin.seen = Seen()
     first.stop()
-    _run("state-filler", str(first.data), alone["cluster"], str(first.number), "demo")
+    # It stops by itself if it stalls. Its duration depends on the build and the machine's load.
+    _run("state-filler", str(first.data), alone["cluster"], str(first.number), "demo", seconds=None)
     first.start()
     first.wait_ready()
     for node in others:
@@ -73,9 +74,9 @@ def _start_joining(node: Node, first: Node) -> None:
     node.start()
 
 
-def _run(program: str, *arguments: str) -> None:
+def _run(program: str, *arguments: str, seconds: float | None = TIMEOUT_SECONDS) -> None:
     done = subprocess.run(
         bound_to_parent([binary(program), *arguments]), capture_output=True, text=True,
-        timeout=TIMEOUT_SECONDS, check=False)
+        timeout=seconds, check=False)
     if done.returncode != 0:
         raise RuntimeError(f"{program} exited with {done.returncode}: {done.stderr[:800]}")

@@ -13,6 +13,11 @@ final class DemoHistory {
     private static let day = 24 * hour
     /// Shorter than a console's lease.
     private static let renewal: Int64 = 33_000
+    /// While nobody is online, no lease needs renewing, and shifts begin at this interval.
+    private static let idleStep = hour / 12
+    /// The process ends if a step makes no progress for this long. The whole history has no limit,
+    /// because an unoptimised build needs a minute of processor time on a slow machine.
+    private static let stallSeconds: UInt32 = 60
     /// A visitor writes only if an agent is on shift this much later.
     private static let margin = hour / 3
 
@@ -95,8 +100,9 @@ final class DemoHistory {
         var renewalDue = now
         while now < end {
             if renewalDue <= now {
-                renewalDue = now + Self.renewal
+                alarm(Self.stallSeconds)
                 setOnline(agents.indices.filter { isOnShift($0, at: now) || isBusy($0) })
+                renewalDue = now + (signIns.isEmpty ? Self.idleStep : Self.renewal)
                 // Sending takes some seconds, which the leases that were just renewed outlast.
                 if interested == nil, now >= end - 3 * Self.day, local(now).hour >= 10 {
                     interested = sales.sendOffer().map(\.rawValue).filter { _ in chance(0.2) }
@@ -137,7 +143,7 @@ final class DemoHistory {
     }
 
     private func isBusy(_ index: Int) -> Bool {
-        node.routing.openCount(of: agents[index], in: project) > 0
+        signIns[index] != nil && node.routing.openCount(of: agents[index], in: project) > 0
     }
 
     private func setOnline(_ online: [Int]) {
