@@ -30,6 +30,7 @@ from fixture_level_7 import (
 from held_levels import NEWEST
 from make_fixture import cluster_over, facts_of, facts_since_level_3, make
 from node_control import new_joiner
+from release_recordings import without_new_fields
 from setup_folders import roundhouse
 
 OUTDATED = 76
@@ -72,15 +73,6 @@ def force_offline(api, agent):
 
 def name_of(directory):
     return getattr(directory, "name", directory)
-
-
-def without_new_fields(found, kept):
-    """`found` without the JSON fields that releases have added since `kept` was recorded."""
-    if isinstance(found, dict) and isinstance(kept, dict):
-        return {name: without_new_fields(found[name], kept[name]) for name in kept if name in found}
-    if isinstance(found, list) and isinstance(kept, list) and len(found) == len(kept):
-        return list(map(without_new_fields, found, kept))
-    return found
 
 
 @pytest.fixture(scope="module")
