@@ -320,7 +320,8 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
         guard loop.now != timeOfReplica else { return }
         timeOfReplica = loop.now
         replica.timeAdvanced(
-            to: Instant(nanoseconds: loop.now), wall: LogTime(milliseconds: WallClock.now()))
+            to: Instant(nanoseconds: loop.now),
+            wall: LogTime(milliseconds: WallClock.time(at: loop.now)))
     }
 
     /// The log was cut.
