@@ -374,7 +374,7 @@ def test_a_campaign_is_remembered_by_an_import_until_its_link_is_deleted(new_clu
     ad, mail = shop.links["ad"], shop.links["mail"]
     chosen = {"campaignLinks": {"зима | ru": ad}}
     assert shop.send("spend", text, preview=1, **chosen)["entries"] == 1
-    assert shop.send("spend", text + "never,ad,5", **chosen)["field"] == "day"
+    assert shop.send("spend", text + "never,ad,6", **chosen)["field"] == "day"
     assert shop.campaigns() == {}
     assert shop.send("spend", text, **chosen)["changed"] == 1
 

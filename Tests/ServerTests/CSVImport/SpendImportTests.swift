@@ -71,9 +71,12 @@ import Wire
             2026-03-02\tTotal: Account\t --\tUSD\t3.00\t1
             \tTotal of 2 results\t\tUSD\t7.00\t1
             """
-        for file in [meta, google] {
-            #expect(try read(file) == ["1 2026-03-01 4.00 USD", "2 2026-03-02 3.00 USD"])
-        }
+        let entries = ["1 2026-03-01 4.00 USD", "2 2026-03-02 3.00 USD"]
+        #expect(try read(meta) == entries)
+        // The import asks about "Total Fitness", which repeats the row of the account.
+        var options = SpendImport.Options()
+        options.possibleTotals.byLine = [5: .count]
+        #expect(try read(google, options) == entries)
     }
 
     @Test(arguments: [
@@ -164,7 +167,7 @@ import Wire
     @Test func `Periods, mixed currencies and repeated columns are refused`() {
         let files = [
             "Reporting starts,Reporting ends,Link,Spend (USD)\n2026-03-01,2026-03-07,ad,5": "day",
-            Self.head + "2026-03-01;ad;5;USD\n2026-03-01;ad;5;EUR": "currency",
+            Self.head + "2026-03-01;ad;5;USD\n2026-03-01;ad;6;EUR": "currency",
             "day,link,cost (USD),cost (EUR)\n": "header", "day,cost\n": "link",
         ]
         for (file, field) in files {
