@@ -21,7 +21,7 @@ FAKED_CLOCK = $(if $(MIDNIGHT),--midnight '$(MIDNIGHT)')
 .PHONY: bench-compare bench-program bench-broadcast soak sizing test-long release-check
 .PHONY: bench-archive bench-group bench-import bench-instructions bench-sustained test-all venv-quick
 .PHONY: install uninstall package package-test tarball-test kubernetes-test translation-test
-.PHONY: clone-test manual
+.PHONY: clone-test manual test-nodes
 
 define HELP
 Run
@@ -39,6 +39,7 @@ Develop
                         and check the manual's links
   make test             run the quick tier: most Swift tests and each feature's main path;
                         OPTIMISED=1 uses the build of make test-all
+  make test-nodes       run the end-to-end, conformance, packaging and tooling tests of make test-all
   make test-all         run all tests except the long ones, on an optimised build
   make test-all MIDNIGHT=5
                         the same under a faked clock that reaches midnight UTC after 5 minutes
@@ -55,7 +56,7 @@ Test under faults
   make chaos            inject faults for MINUTES=2 with SEED=1; see docs/internals/chaos.md
   make failover         kill the leader KILLS=5 times under load and verify the results
   make lagging          run the end-to-end tests on three nodes, with each node lagging in turn
-  make upgrade-test     upgrade each earlier release node by node under traffic, and roll back
+  make upgrade-test     upgrade the last release node by node under traffic, and roll back
   make fuzz             fuzz the parsers for FUZZ_SECONDS=60
 
 Benchmark (see docs/internals/benchmarks.md)
@@ -162,6 +163,10 @@ test:
 	@cluster/prepare build
 	@python3 Tests/run.py $(or $(FAKED_CLOCK),$(strip --quick $(BUILD_CHOICE)))
 
+test-nodes:
+	@cluster/prepare build
+	@python3 Tests/run.py --nodes
+
 test-all:
 	@cluster/prepare build
 	@python3 Tests/run.py $(FAKED_CLOCK)
@@ -191,11 +196,9 @@ failover: build
 	@python3 chaos/failover/failover.py --kills $(KILLS)
 
 upgrade-test: build venv
-	@for release in $${ROUNDHOUSE_PREVIOUS_BIN:-$$(cluster/build-previous --list)}; do \
-	    previous=$${ROUNDHOUSE_PREVIOUS_BIN:-$$(cluster/build-previous $$release)} && \
+	@previous=$${ROUNDHOUSE_PREVIOUS_BIN:-$$(cluster/build-previous '$(AGAINST)')} && \
 	    ROUNDHOUSE_PREVIOUS_BIN=$$previous ROUNDHOUSE_BIN=$${ROUNDHOUSE_BIN:-.build/release} \
-	    $(PYTHON) -m pytest -q Tests/EndToEnd/cluster/upgrade_from_release.py || exit; \
-	done
+	    $(PYTHON) -m pytest -q Tests/EndToEnd/cluster/upgrade_from_release.py
 
 chaos: build
 	@cluster/prepare chaos

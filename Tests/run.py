@@ -28,8 +28,8 @@ PYTHON = ROOT / ".venv" / "bin" / "python"
 # Without a place for it, each process of pytest spends ten seconds on rewriting assertions.
 BYTECODE = {"PYTHONPYCACHEPREFIX": str(ROOT / ".build" / "pycache"), "PYTHONDONTWRITEBYTECODE": ""}
 # The stages use the programs of the stage "build" and do not build them again.
-BINARIES = {"ROUNDHOUSE_BIN": str(PROGRAMS),
-            builds.BUILT: "roundhouse,telegram-standin,http-probe,state-filler"}
+NODE_PROGRAMS = ["roundhouse", "telegram-standin", "http-probe", "state-filler"]
+BINARIES = {"ROUNDHOUSE_BIN": str(PROGRAMS), builds.BUILT: ",".join(NODE_PROGRAMS)}
 # What `--midnight` adds to the environment of the stages after the build.
 FAKED_CLOCK: dict[str, str] = {}
 DAY_SECONDS = 86_400
@@ -213,6 +213,24 @@ def listed_files(collection):
     return [f"Tests/{name}" for name in dict.fromkeys(names)]
 
 
+def node_stages() -> list[Stage]:
+    """The tests of the programs that need no browser and do not measure time."""
+    return [
+        pytest_stage("end to end", ["-m", SHARED, "-n", "6", "--dist", "loadfile"], END_TO_END),
+        pytest_stage("conformance", ["-m", SHARED], CONFORMANCE),
+        pytest_stage("checkers and packaging", ["-m", SHARED], OTHER_FOLDERS)]
+
+
+def stages_beside_build() -> list[Stage]:
+    """The stages that need no build, in order. The last two only prepare later ones."""
+    return [
+        Stage("packages", ["make", "venv"]), pytest_stage("tooling", [], ["Tests/Tooling"]),
+        collection_stage(),
+        Stage("API fuzz cases", [
+            "PYTHONPATH=cluster:Tests/EndToEnd/support", *IDLE, PYTHON,
+            "Tests/EndToEnd/api/fuzz_cases.py"])]
+
+
 def rounds_after_build(timed_files):
     """The stages that need the programs. The lanes of a round run side by side: what computes,
     and what mostly waits for processes and timers."""
@@ -224,14 +242,11 @@ def rounds_after_build(timed_files):
         [PYTHON, "chaos/run", "--seed", str(CHAOS_SEED), "--minutes", str(CHAOS_MINUTES),
          "--resume", str(CHAOS_RESUME_SECONDS), "--junit", chaos_report],
         chaos_report)
-    end_to_end = pytest_stage(
-        "end to end", ["-m", SHARED, "-n", "6", "--dist", "loadfile"], END_TO_END)
+    end_to_end, conformance, others = node_stages()
     console = pytest_stage(
         "console", ["-m", SHARED, "-n", "3", "--dist", "worksteal", "--ignore", ENGINES],
         CONSOLE)
     engines = pytest_stage("firefox and webkit", ["-n", "2", "--dist", "loadgroup"], [ENGINES])
-    conformance = pytest_stage("conformance", ["-m", SHARED], CONFORMANCE)
-    others = pytest_stage("checkers and packaging", ["-m", SHARED], OTHER_FOLDERS)
     alone = pytest_stage("one by one", ["-m", ALONE], timed_files)
     simulation = simulation_stage("simulation", PROGRAMS, SIMULATED_SEEDS, SIMULATED_SECONDS)
     # The end-to-end tests depend on timing, so only stages of idle priority run beside them.
@@ -260,16 +275,11 @@ def run_everything(midnight):
     """Runs every stage that can run, and gives them."""
     # The programs and the Swift tests are built at once: the programs alone leave a core idle.
     build = Stage("build", builds.build_command(PROGRAMS))
-    packages = Stage("packages", ["make", "venv"])
     # No search, which would not be the same twice: the fuzzer builds, and its first inputs pass.
     fuzzer = Stage(
         "fuzzer", [*IDLE, "chaos/fuzz/run", "-runs=0", ".build/fuzz/seeds"], is_test=True)
-    # These need no build, and the largest rooms are compiled on one core.
-    collection = collection_stage()
-    fuzz_cases = Stage("API fuzz cases", [
-        "PYTHONPATH=cluster:Tests/EndToEnd/support", *IDLE, PYTHON,
-        "Tests/EndToEnd/api/fuzz_cases.py"])
-    beside = [packages, pytest_stage("tooling", [], ["Tests/Tooling"]), collection, fuzz_cases]
+    # The largest rooms are compiled on one core.
+    beside = packages, _, collection, _ = stages_beside_build()
     done = run_side_by_side([[build], beside, [fuzzer]])
     if not build.failed and not packages.failed:
         if midnight is not None:
@@ -277,6 +287,17 @@ def run_everything(midnight):
         for lanes in rounds_after_build(listed_files(collection) or END_TO_END):
             done += run_side_by_side(lanes)
     return done
+
+
+def run_node_tests() -> list[Stage]:
+    """Runs `node_stages` on an optimised build of the programs alone."""
+    build = Stage("build", builds.build_command(PROGRAMS, NODE_PROGRAMS))
+    beside = stages_beside_build()
+    done = run_side_by_side([[build], beside])
+    if build.failed or beside[0].failed:
+        return done
+    end_to_end, *others = node_stages()
+    return [*done, end_to_end.run(), *run_side_by_side([[stage] for stage in others])]
 
 
 def quick_pytest_stage(name: str, tests: list[catalogue.Entry], *options: str) -> Stage:
@@ -327,6 +348,9 @@ def main():
     tier = parser.add_mutually_exclusive_group()
     tier.add_argument("--quick", action="store_true", help="run only the quick tier")
     tier.add_argument(
+        "--nodes", action="store_true",
+        help="run only the end-to-end, conformance, packaging and tooling tests")
+    tier.add_argument(
         "--midnight", type=float, metavar="MINUTES",
         help="fake the clock, so that midnight UTC passes this long after the build")
     parser.add_argument(
@@ -342,6 +366,8 @@ def main():
         done, notes = run_quick_tier(swift, python, build), [left_out(swift + python)]
         if any(stage.failures for stage in done):
             notes.append(quick_tier.HINT)
+    elif options.nodes:
+        done, notes = run_node_tests(), ["this is a part of the full tier, `make test-all`"]
     else:
         done, notes = run_everything(options.midnight), []
     # Swift starts all its tests at once, so their wall times say nothing.
