@@ -1,6 +1,7 @@
 """The leader finds out why a bot cannot receive or send, and every node reports it."""
 
 import json
+import time
 
 import pytest
 from driver.waiting import free_ports, wait_until
@@ -166,7 +167,9 @@ def test_the_webhook_tries_each_node_once_and_later_one_that_has_recovered(new_b
         bot.standin.cut_webhook_route(bot.desk.bot, node.url)
     bot.write()
     visited = [bot.url]
-    for _ in range(26):
+    # The nodes' clocks also count the real time that the test takes.
+    end = time.monotonic() + bot.cluster.skipped + 130
+    while time.monotonic() + bot.cluster.skipped < end:
         bot.cluster.advance(5)
         if (url := wait_until("a webhook", lambda: bot.info()["url"])) != visited[-1]:
             visited.append(url)
