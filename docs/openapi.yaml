@@ -42,11 +42,9 @@ paths:
       description: >-
         Checks the password and sets the sign-in cookie. The sign-in is valid on every node. It expires after 12 hours
         without an open console that uses it, and after 7 days at the latest. A push device's sign-in is also in use
-        while the agent has any console open or is available on their phone. Below feature level 6, any open console
-        counts for all the account's sign-ins, and availability for none.
-        If the password is correct and the account uses two-factor sign-in,
-        a request without `code` fails with 403 `code_required`. While passwords are off, only emergency administrators
-        can sign in here, and every failed sign-in gets 401 `sso_required`.
+        while the agent has any console open or is available on their phone. If the password is correct and the account
+        uses two-factor sign-in, a request without `code` fails with 403 `code_required`. While passwords are off, only
+        emergency administrators can sign in here, and every failed sign-in gets 401 `sso_required`.
       security: []
       requestBody:
         required: true
@@ -385,8 +383,8 @@ paths:
       tags: [signing in]
       summary: End all other sign-ins
       description: >-
-        Ends the account's sign-ins except the one that makes the request, and closes their consoles. Requires feature
-        level 3. Not available to API tokens.
+        Ends the account's sign-ins except the one that makes the request, and closes their consoles. Not available to
+        API tokens.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -461,7 +459,7 @@ paths:
       tags: [signing in]
       summary: Unlink the current agent's Telegram account
       description: >-
-        Also cancels an unused link. Requires feature level 5. Not available to API tokens.
+        Also cancels an unused link. Not available to API tokens.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -490,8 +488,8 @@ paths:
         The Telegram account that opens the link and presses Start becomes the agent's, in every project in which the
         agent has a permission. Its messages in client groups then count as the agent's answers. The link works once,
         for 10 minutes, and replaces the agent's previous link. Its `/start` opens no session and reaches no bot
-        program. Fails with 422 `invalid` unless one of the agent's projects has the setting `chats` on. Requires
-        feature level 5. Not available to API tokens.
+        program. Fails with 422 `invalid` unless one of the agent's projects has the setting `chats` on. Not available
+        to API tokens.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -522,7 +520,7 @@ paths:
       tags: [administration]
       summary: Unlink an agent's Telegram account
       description: >-
-        Also cancels an unused link. Requires an administrator and feature level 5.
+        Also cancels an unused link. Requires an administrator.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -582,7 +580,7 @@ paths:
       summary: List a person as a colleague
       description: >-
         Adds the colleague, or replaces their details. Earlier messages stay as they are. A project can list 500
-        colleagues. Requires the `manage` permission and feature level 5.
+        colleagues. Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -720,7 +718,7 @@ paths:
       summary: Add or renew a push device
       description: |
         Registers a browser's push subscription. A known endpoint renews its device, and one that another account
-        registered moves to the caller. Requires feature level 4. Not available to API tokens.
+        registered moves to the caller. Not available to API tokens.
 
         A new device fails with 422 `invalid` if the agent already has 10 (rule `limit`), or if none of their projects
         has `pushNotifications` on (rule `state`). A loopback or private endpoint fails with 422 `private_address`
@@ -731,10 +729,10 @@ paths:
         service answers 404 or 410.
 
         The leader sends each notification as an encrypted `PushPayload` (RFC 8030, 8291 and 8292), unless the agent has
-        a visible, up-to-date console page. From feature level 5, it sends the notifications that such a page has not
-        confirmed with `shown` once the agent has no such page left. At most 20 wait for a device, one per session and
-        for up to an hour. A timeout or a 408, 429 or 5xx response, and from level 5 a 406, is retried after 2 seconds
-        to 5 minutes, or after `Retry-After`. A new leader can repeat a notification.
+        a visible, up-to-date console page. It sends the notifications that such a page has not confirmed with `shown`
+        once the agent has no such page left. At most 20 wait for a device, one per session and for up to an hour. A
+        timeout or a 406, 408, 429 or 5xx response is retried after 2 seconds to 5 minutes, or after `Retry-After`. A
+        new leader can repeat a notification.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -825,7 +823,7 @@ paths:
       tags: [signing in]
       summary: Retrieve the current agent's two-factor status
       description: >-
-        Requires feature level 3. Not available to API tokens.
+        Not available to API tokens.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -846,8 +844,8 @@ paths:
       tags: [signing in]
       summary: Turn on two-factor sign-in
       description: >-
-        Enrols an authenticator app, or replaces the current one, and ends the account's other sign-ins. Requires
-        feature level 3. Not available to API tokens.
+        Enrols an authenticator app, or replaces the current one, and ends the account's other sign-ins. Not available
+        to API tokens.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -876,8 +874,7 @@ paths:
       tags: [signing in]
       summary: Generate a two-factor secret
       description: >-
-        Returns a random secret for `POST /api/v1/me/two-factor`. Nothing is stored. Requires feature level 3. Not
-        available to API tokens.
+        Returns a random secret for `POST /api/v1/me/two-factor`. Nothing is stored. Not available to API tokens.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -902,7 +899,7 @@ paths:
       tags: [signing in]
       summary: Turn off two-factor sign-in
       description: >-
-        Fails with `two_factor_required` while it is required. Requires feature level 3. Not available to API tokens.
+        Fails with `two_factor_required` while it is required. Not available to API tokens.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -930,7 +927,7 @@ paths:
       tags: [signing in]
       summary: Replace the recovery codes
       description: >-
-        The earlier codes stop working. Requires feature level 3. Not available to API tokens.
+        The earlier codes stop working. Not available to API tokens.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -997,7 +994,7 @@ paths:
       tags: [administration]
       summary: Retrieve the two-factor policy
       description: >-
-        Requires an administrator and feature level 3.
+        Requires an administrator.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1020,8 +1017,8 @@ paths:
       description: >-
         While it is required, a sign-in of an account without it gets `enrolment_required`, except from the operations
         that enrol and sign out, and its WebSockets are closed with code 4403. API tokens and company sign-ins are not
-        affected. Requires an administrator and feature level 3. To require it, the caller's account must have it. An
-        API token or a token-managed account cannot make it optional.
+        affected. Requires an administrator. To require it, the caller's account must have it. An API token or a
+        token-managed account cannot make it optional.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1052,8 +1049,8 @@ paths:
       tags: [administration]
       summary: Reset another account's second factor
       description: >-
-        Removes the account's second factor, if it has one, and then ends its sign-ins. Requires an administrator and
-        feature level 3. Not available to API tokens.
+        Removes the account's second factor, if it has one, and then ends its sign-ins. Requires an administrator. Not
+        available to API tokens.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1111,7 +1108,7 @@ paths:
       tags: [administration]
       summary: Retrieve the company sign-in settings
       description: >-
-        Requires an administrator and feature level 5. The client secret is never returned.
+        Requires an administrator. The client secret is never returned.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1133,8 +1130,8 @@ paths:
       summary: Turn on or update company sign-in
       description: >-
         Omitted fields keep their values. The provider changes only with a `proof` from a test, which the first request
-        needs. Another issuer or client ID ends all company sign-ins. Requires an administrator and feature level 5. Not
-        available to API tokens or token-managed accounts.
+        needs. Another issuer or client ID ends all company sign-ins. Requires an administrator. Not available to API
+        tokens or token-managed accounts.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1166,7 +1163,7 @@ paths:
       summary: Turn off company sign-in
       description: >-
         Ends all company sign-ins and turns passwords on. Links and rules are kept, and apply again if the same issuer
-        is set up. Requires an administrator and feature level 5. Not available to API tokens or token-managed accounts.
+        is set up. Requires an administrator. Not available to API tokens or token-managed accounts.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1192,8 +1189,8 @@ paths:
       summary: Test an OpenID Connect provider
       description: >-
         Starts an attempt like `POST /api/v1/sign-in/sso`, with the given provider. Finishing it changes nothing, and
-        returns the person's claims, any warnings and a `proof` for `PUT /api/v1/sso`. Requires an administrator and
-        feature level 5. Not available to API tokens or token-managed accounts.
+        returns the person's claims, any warnings and a `proof` for `PUT /api/v1/sso`. Requires an administrator. Not
+        available to API tokens or token-managed accounts.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1224,8 +1221,7 @@ paths:
       tags: [administration]
       summary: Unlink an agent's company account
       description: >-
-        Removes the link and signs the account out. Requires an administrator and feature level 5. Not available to API
-        tokens.
+        Removes the link and signs the account out. Requires an administrator. Not available to API tokens.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1288,9 +1284,9 @@ paths:
           makes its agent eligible for new sessions. Events after `shown` are pushed to the agent's devices when their
           last visible tab is gone. For a client that opts out, that happens only if its connection ends without a
           closing handshake, and covers the last 35 to 45 seconds.
-        - `watch` (`sessions`, `all`, optional `after` and `bot`): Limits the stream to what the client displays, until the next
-          `watch`. Without it, a connection gets every change. An invalid `watch` closes the connection with code 1008.
-          Nodes before 0.3.0 ignore it.
+        - `watch` (`sessions`, `all`, optional `after` and `bot`): Limits the stream to what the client displays, until
+          the next `watch`. Without it, a connection gets every change. An invalid `watch` closes the connection with
+          code 1008.
           - `sessions` lists up to 200 session IDs. Only these get `item` messages.
           - With `all: false`, changes of an unlisted session that is assigned to a colleague are withheld, unless
             they change its state or owner, or it is or was alerted or overdue. A later `watch` that lists the session
@@ -1379,8 +1375,7 @@ paths:
       summary: Cancel a request by its idempotency key
       description: >-
         Settles a request of the caller's account that got status 504 or no response. If it has not taken effect, every
-        request with its key fails from now on with `cancelled`, for as long as keys are kept. Safe to repeat. Requires
-        feature level 4.
+        request with its key fails from now on with `cancelled`, for as long as keys are kept. Safe to repeat.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1414,8 +1409,8 @@ paths:
       tags: [sessions]
       summary: Change the current agent's console preferences
       description: >-
-        Sets the given preferences and keeps the others. An empty value removes a preference. Requires feature level 3.
-        Not available to API tokens, and not recorded in the audit log.
+        Sets the given preferences and keeps the others. An empty value removes a preference. Not available to API
+        tokens, and not recorded in the audit log.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1464,8 +1459,8 @@ paths:
       tags: [sessions]
       summary: Add a personal canned reply
       description: >-
-        An account can have 50, which are offered to it alone in all its projects. Requires feature level 7. Not
-        available to API tokens, and not recorded in the audit log.
+        An account can have 50, which are offered to it alone in all its projects. Not available to API tokens, and not
+        recorded in the audit log.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1497,7 +1492,7 @@ paths:
       tags: [sessions]
       summary: Edit a personal canned reply
       description: >-
-        Requires feature level 7. Not available to API tokens.
+        Not available to API tokens.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1525,7 +1520,7 @@ paths:
       tags: [sessions]
       summary: Delete a personal canned reply
       description: >-
-        Also succeeds if the caller has no such reply. Requires feature level 7. Not available to API tokens.
+        Also succeeds if the caller has no such reply. Not available to API tokens.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1603,11 +1598,10 @@ paths:
         `phoneAvailabilitySeconds` at the latest.
 
         The period ends early when the caller sends 0, sets themselves away, loses their last push device, or does not
-        open two sessions in a row. It outlives the expiry of the sign-in. From feature level 5, its end is pushed to
-        the caller's devices as `phoneEnded`.
+        open two sessions in a row. It outlives the expiry of the sign-in. Its end is pushed to the caller's devices as
+        `phoneEnded`.
 
-        Fails with 422 and the rule `state` if the caller has no push device or no project that allows this. Requires
-        feature level 4.
+        Fails with 422 and the rule `state` if the caller has no push device or no project that allows this.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1679,7 +1673,7 @@ paths:
           in: query
           description: |
             Only return sessions whose `updatedAt` is this time or later. They include the bot's sessions, and
-            `state=bot` keeps only those. Needs feature level 6.
+            `state=bot` keeps only those.
 
             Without `customer`, the oldest change comes first, and a page can be short or empty although `next` is set.
             Only projects in which the caller has `view` or `manage` are then listed, and the request fails with 403 if
@@ -1882,8 +1876,8 @@ paths:
         Translates messages, captions, edits and rating comments, for anyone who can read the session's history. The
         request can take 45 seconds. Each new result is added to the history as a `translation` item, so a message is
         translated and charged once per language, and repeating the request needs no idempotency key. A message that a
-        moderation rule hides or that the bot program has deleted is translated only if `revealed` lists it. From feature
-        level 5 on, the request also updates the session's `replyLanguage.detected`.
+        moderation rule hides or that the bot program has deleted is translated only if `revealed` lists it. The request
+        also updates the session's `replyLanguage.detected`.
 
         The budget is spent in the order of `ordinals`, and a failed call is refunded. If a node fails during a call, its
         messages stay charged and are `pending` for 90 seconds. Fails with 409 `translation_off` unless the project has
@@ -1961,7 +1955,7 @@ paths:
       summary: Retrieve a session's reply language
       description: >-
         Derives the customer's language from the stored translations, without calling the service. Unlike the session's
-        `replyLanguage`, this also covers translations that were stored below feature level 5.
+        `replyLanguage`, this also covers translations that were stored before release 0.4.0.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1983,7 +1977,7 @@ paths:
       summary: Choose a session's reply language
       description: >-
         Sets the language into which the console translates every agent's replies in the session. It does not affect
-        routing or replies that are sent through the API. Requires the `reply` or `manage` permission and feature level 5.
+        routing or replies that are sent through the API. Requires the `reply` or `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -2153,9 +2147,8 @@ paths:
       tags: [sessions]
       summary: Send a file
       description: |
-        Sends a file or an album to the customer. Permissions, claiming and moderation work as they do for a reply.
-        The message can be edited, deleted and resent like a text message. Videos, voice messages, albums and `replyTo`
-        need feature level 4.
+        Sends a file or an album to the customer. Permissions, claiming and moderation work as they do for a reply. The
+        message can be edited, deleted and resent like a text message.
 
         An album has 2 to 10 files: photos and videos, or only documents. Its body, up to 20 MB in all, is one line of
         JSON followed by the contents of the files in order. The line is an array such as
@@ -2355,7 +2348,7 @@ paths:
       summary: Suggest a reply
       description: |
         Offers a draft to the session's agent, in place of any earlier suggestion. It is never sent by itself. Anybody
-        who can see the session can suggest a reply. Needs feature level 6.
+        who can see the session can suggest a reply.
 
         The request fails with 409 `wrong_state` if the session is completed or with the bot.
       parameters:
@@ -2391,7 +2384,7 @@ paths:
       summary: Edit a note
       description: |
         Replaces the text of a team note (`remarked`) or a private note (`noted`). Only the author can edit a note, and
-        an API token cannot edit a private one. Needs feature level 6.
+        an API token cannot edit a private one.
 
         The item keeps its place in the history and gains `noteChange`. The earlier text is not kept. The mentions stay
         as they were, and nobody is notified. If a note of the same session is changed at the same moment, the request
@@ -2425,7 +2418,7 @@ paths:
       description: >-
         Removes a note's text and mentions. Its item stays in the history, and `noteChange` says who deleted it. The
         author can delete a note, and a manager can delete any team note. An API token cannot delete a private note.
-        Changing a deleted note fails with 409 `wrong_state`. Needs feature level 6.
+        Changing a deleted note fails with 409 `wrong_state`.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -2531,7 +2524,7 @@ paths:
       operationId: readMention
       tags: [sessions]
       summary: Mark a mention as read
-      description: Also succeeds if the caller has no such unread mention. Requires feature level 4.
+      description: Also succeeds if the caller has no such unread mention.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -2891,7 +2884,7 @@ paths:
       summary: Snooze a session
       description: >-
         Snoozes an assigned session, or changes the time of its snooze. Only its agent or a manager can. The session
-        keeps its `state` and `version`, takes up no capacity and runs no timer until it wakes. Requires feature level 4.
+        keeps its `state` and `version`, takes up no capacity and runs no timer until it wakes.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -2933,7 +2926,6 @@ paths:
       description: >-
         Keeps a session with `isUnopened` from being routed again at `openDueAt`. Any other action of its agent in the
         session, such as a reply, does the same; reading it does not. Changes nothing if the caller is not its agent.
-        Requires feature level 4.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -2966,8 +2958,7 @@ paths:
       tags: [sessions]
       summary: Wake a snoozed session
       description: >-
-        Only its agent or a manager can wake a session. Fails with 409 `wrong_state` if it is not snoozed. Requires
-        feature level 4.
+        Only its agent or a manager can wake a session. Fails with 409 `wrong_state` if it is not snoozed.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -3182,9 +3173,8 @@ paths:
 
         The job also erases a person's Business chats, and removes them from groups' sessions, which stay open.
 
-        Returns 404 if nothing is stored about the customer, for example after an erasure. From feature level 5, a
-        mention in another person's update in the bot program's backlog counts as stored. Returns 422 `invalid` while 100 erasures are
-        in progress.
+        Returns 404 if nothing is stored about the customer, for example after an erasure. A mention in another person's
+        update in the bot program's backlog counts as stored. Returns 422 `invalid` while 100 erasures are in progress.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -3271,10 +3261,9 @@ paths:
       tags: [sessions]
       summary: Change a customer's profile
       description: >-
-        Changes only the parts that the body names, either all of them or none. Requires access to the profile
-        and the `reply` or `manage` permission. Only a manager can create the profile of a customer who has never
-        written; it is kept in a completed session without messages. An API token needs the `sessions` or `manage`
-        scope. Requires feature level 4.
+        Changes only the parts that the body names, either all of them or none. Requires access to the profile and the
+        `reply` or `manage` permission. Only a manager can create the profile of a customer who has never written; it is
+        kept in a completed session without messages. An API token needs the `sessions` or `manage` scope.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -3333,9 +3322,9 @@ paths:
       tags: [sessions]
       summary: Unsubscribe a customer, or undo that
       description: >-
-        Requires the same access as a change to the profile, and feature level 5. The customer is not told. A change
-        withdraws the customer's queued broadcasts, and is recorded in their latest session and in the audit log.
-        Undoing the customer's own choice fails with 409 `unsubscribed_by_customer`.
+        Requires the same access as a change to the profile. The customer is not told. A change withdraws the customer's
+        queued broadcasts, and is recorded in their latest session and in the audit log. Undoing the customer's own
+        choice fails with 409 `unsubscribed_by_customer`.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -3391,8 +3380,8 @@ paths:
       description: >-
         A list that is absent stays as it is. Customers lose a removed tag, and the values of a field that is removed or
         gets another key or type; adding it again does not bring them back. A value whose choice is removed is hidden.
-        From feature level 5, all of these values are then deleted, normally within seconds.
-        Open sessions keep their pools and preferences. Requires the `manage` permission and feature level 4.
+        All of these values are then deleted, normally within seconds. Open sessions keep their pools and preferences.
+        Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -3506,8 +3495,7 @@ paths:
       description: >-
         An absent field stays as it is, except that the stored key is removed when `service` or the scheme, host or port
         of `url` changes. Enabling requires `url` and `model` for `openai`, a key for `deepl`, and `url` for
-        `libretranslate`. Stored translations remain when translation is turned off. Requires an administrator and
-        feature level 4.
+        `libretranslate`. Stored translations remain when translation is turned off. Requires an administrator.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -3595,8 +3583,7 @@ paths:
       description: >-
         An absent field stays as it is, except that `payment` and `refund` become null when their type is removed. Past
         outcomes keep a removed type, and adding its key and kind again continues it. Changing a kind removes the type
-        and adds another. A new window applies only to new outcomes. Requires the `manage` permission and feature level
-        4.
+        and adds another. A new window applies only to new outcomes. Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -3663,7 +3650,7 @@ paths:
       summary: Set ad spend
       description: >-
         Replaces what some links cost on some days, and leaves other entries as they are. An amount of zero removes an
-        entry. A project can have 200,000. Requires the `manage` permission and feature level 5.
+        entry. A project can have 200,000. Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -3716,7 +3703,7 @@ paths:
       summary: Set the links of campaigns
       description: >-
         Adds, changes or removes some campaigns, and leaves the others and all stored spend as they are. A project can
-        remember 1,000. Requires the `manage` permission and feature level 6.
+        remember 1,000. Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -3749,7 +3736,7 @@ paths:
       description: |
         Send a file of up to 8 MiB and 50,000 rows as the raw request body. docs/guides/ad-spend.md describes its
         columns. Rows of the same link and day are added up to at most 10,000 entries, which replace the stored ones, so
-        a repeated import changes nothing. Requires the `manage` permission and feature level 5.
+        a repeated import changes nothing. Requires the `manage` permission.
 
         If a row is refused, nothing is imported. The problem then has `line` and `value`, and its `field` is a column
         (`day`, `link`, `amount`, `currency`), the parameter that would settle an ambiguity, `header`, `encoding` or
@@ -3766,8 +3753,7 @@ paths:
           description: >-
             A JSON object that gives up to 200 campaigns their link IDs, such as `{"Winter sale":"42"}`. A key is a
             name, or `#` and the campaign's `line` in the preview. A successful import remembers those that the file
-            has, if their names have at most 400 bytes. An empty ID means no link, for this request only. Requires
-            feature level 6.
+            has, if their names have at most 400 bytes. An empty ID means no link, for this request only.
           schema: {type: string}
         - name: link
           in: query
@@ -3878,7 +3864,7 @@ paths:
         Records the outcome in the customer's latest session. A new completed session without messages holds it instead
         if the customer has none, if the latest is completed and full, or if the project has session retention and the
         latest was completed longer ago than both half of that period and the reopen window. Requires the `manage`
-        permission and feature level 4. An API token needs the `sessions` or `manage` scope.
+        permission. An API token needs the `sessions` or `manage` scope.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -3911,7 +3897,7 @@ paths:
       summary: Record an outcome in a session
       description: >-
         The session can be completed; its retention period then starts again. Requires the `reply` or `manage`
-        permission and feature level 4. Fails with `wrong_state` if the customer was erased.
+        permission. Fails with `wrong_state` if the customer was erased.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -3950,9 +3936,9 @@ paths:
       description: >-
         Adds a history item and an audit log entry, unless nothing changes. The transaction ID stays. The credit is
         computed again if `happenedAt` changes or an order's refund becomes a sale or lead, unless the customer was
-        erased. A refund is credited as its sale is. The caller must be a manager, or
-        the agent who recorded the outcome. Requires feature level 4. From level 5, a change that would give an order a
-        second sale, customer or currency is refused as a new outcome would be.
+        erased. A refund is credited as its sale is. The caller must be a manager, or the agent who recorded the
+        outcome. A change that would give an order a second sale, customer or currency is refused as a new outcome would
+        be.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -4048,7 +4034,7 @@ paths:
       description: |
         Queues a message, such as an order's status, and records it in the customer's latest session, whether or not
         that is open. A notice answers nothing, assigns nothing and counts in no reply time. The caller needs `reply` or
-        `manage`, and must be able to see that session. Needs feature level 6.
+        `manage`, and must be able to see that session.
 
         A notice is split, ordered and moderated like a reply, and has the same delivery states. A failed one triggers
         `message.failed`, and does not mark the session as `undelivered`.
@@ -4096,11 +4082,10 @@ paths:
       description: >-
         Blocking completes the customer's open session. Messages from a blocked customer are stored but do not open a
         session. A manager can block any customer, including one who has not written yet. The assigned agent can block
-        the customer of their session, and unblock them after reopening it. From feature level 6, an agent can lift
-        only their own block. Earlier blocks, and those that a manager has repeated, count as a manager's.
-        An API token needs the `manage` scope. A blocked person's messages in groups are
-        discarded. Blocking a group, or a forum's General topic, also blocks its topics, so
-        in a forum with other topics only a manager can do that.
+        the customer of their session, and unblock them after reopening it. An agent can lift only their own block.
+        Earlier blocks, and those that a manager has repeated, count as a manager's. An API token needs the `manage`
+        scope. A blocked person's messages in groups are discarded. Blocking a group, or a forum's General topic, also
+        blocks its topics, so in a forum with other topics only a manager can do that.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -4133,8 +4118,8 @@ paths:
       description: >-
         Queues a `failed` or `uncertain` message again. The path takes the `outbox` ID of the history item. The caller
         must be the assigned agent or a manager. An `uncertain` message may already have arrived, so resending it can
-        deliver a duplicate. From feature level 5, the last agent of a session that is completed or with the bot can
-        resend the replies in its `undelivered`, which does not reopen it.
+        deliver a duplicate. The last agent of a session that is completed or with the bot can resend the replies in its
+        `undelivered`, which does not reopen it.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -4164,7 +4149,7 @@ paths:
       description: >-
         Gives up a `failed` or `uncertain` message, with the rest of its album, and removes it from the session's
         `undelivered`. It keeps its state in the history and can no longer be resent. Whoever may resend a message may
-        dismiss it. Requires feature level 5.
+        dismiss it.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -4295,8 +4280,7 @@ paths:
       summary: Delete a project
       description: >-
         Deletes an archived project for good. Removes the bot token, the webhook secret and the outgoing webhooks, and
-        frees the bot for another project. Sessions and reports stay readable. Requires an administrator and feature
-        level 3.
+        frees the bot for another project. Sessions and reports stay readable. Requires an administrator.
       parameters:
         - {$ref: '#/components/parameters/ConfirmDeletion'}
         - {$ref: '#/components/parameters/Fresh'}
@@ -4328,8 +4312,7 @@ paths:
       summary: Archive a project
       description: >-
         Stops receiving the bot's updates, turns off the project's links and completes its open sessions. If there are
-        open sessions, the request fails with `needs_confirmation` unless `confirm` is true. Requires an administrator
-        and feature level 3.
+        open sessions, the request fails with `needs_confirmation` unless `confirm` is true. Requires an administrator.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -4367,8 +4350,7 @@ paths:
       tags: [administration]
       summary: Restore a project
       description: >-
-        Receives the bot's updates again. Completed sessions stay completed. Requires an administrator and feature level
-        3.
+        Receives the bot's updates again. Completed sessions stay completed. Requires an administrator.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -4524,7 +4506,7 @@ paths:
       description: >-
         Sets `intake` to `polling` and removes the bot's webhook. Pending updates are kept. Fails with 409
         `foreign_webhook` if the webhook is not the cluster's own and `confirm` is not true. Requires the `manage`
-        permission and feature level 3.
+        permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -4594,8 +4576,7 @@ paths:
       description: >-
         Checks the bot's token and connection, and returns a one-time link. The bot sends the test's messages to the
         first person who opens it within 5 minutes, and waits 2 minutes for their button press. Replaces the project's
-        previous test, even a running one, and ignores `Idempotency-Key`. Requires the `manage` permission and feature
-        level 7.
+        previous test, even a running one, and ignores `Idempotency-Key`. Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -4956,7 +4937,7 @@ paths:
         Send a file of up to 64 MiB and 500,000 rows as the raw request body. docs/guides/customers.md describes its
         columns. Missing tags, fields and choices are created. A repeated import changes nothing, an empty cell deletes
         nothing, and no customer is subscribed again. The import sends no webhook event, and the file is not stored.
-        Requires the `manage` permission and feature level 5.
+        Requires the `manage` permission.
 
         Invalid rows are rejected one by one. A file that cannot be read at all gives 422, with the `field` `file`,
         `encoding`, `header` or `mapping`. docs/reference/api.md explains how to follow and resume an import.
@@ -4970,9 +4951,9 @@ paths:
           description: >-
             A JSON object that gives columns their targets, such as `{"Town":"fields.city","#5":"ignore"}`. A key is a
             header, or `#` and a column's number. A target is `telegramId`, `name`, `firstName`, `lastName`, `username`,
-            `language`, `tags`, `unsubscribed`, `subscribed`, `lastActiveAt` (feature level 6), `dedicatedAgent` (with
-            `dedicatedAgents`), `ignore`, `fields.KEY` or, for a new field that is not text, `fields.KEY:TYPE`. The other
-            columns are mapped by their headers and values.
+            `language`, `tags`, `unsubscribed`, `subscribed`, `lastActiveAt`, `dedicatedAgent` (with `dedicatedAgents`),
+            `ignore`, `fields.KEY` or, for a new field that is not text, `fields.KEY:TYPE`. The other columns are mapped
+            by their headers and values.
           schema: {type: string}
         - name: optOutValues
           in: query
@@ -5068,10 +5049,9 @@ paths:
           in: query
           description: >-
             `csv` returns all matching customers in order of `id`, with a column `fields.KEY` for each field and a
-            column `unsubscribed`. It ignores `order`, `limit` and `cursor`. It writes an audit entry first, so it
-            needs a quorum and feature level 4. A project with Business accounts or groups has three more columns:
-            `chatKind`, `chatTitle` and `chatCustomerId`. With `dedicatedAgents`, the last column is `dedicatedAgent`,
-            which has the agent's login.
+            column `unsubscribed`. It ignores `order`, `limit` and `cursor`. It writes an audit entry first, so it needs
+            a quorum. A project with Business accounts or groups has three more columns: `chatKind`, `chatTitle` and
+            `chatCustomerId`. With `dedicatedAgents`, the last column is `dedicatedAgent`, which has the agent's login.
           schema: {type: string, enum: [json, csv], default: json}
         - {$ref: '#/components/parameters/Zone'}
         - {$ref: '#/components/parameters/BOM'}
@@ -5122,11 +5102,10 @@ paths:
       tags: [administration]
       summary: Change the customers of a filter
       description: >-
-        The cluster goes through the customers in the order of their IDs, and tests each against the filter
-        when their turn comes. It continues after a failover. Repeating an action changes only the customers who still
-        need it. An action writes one audit entry and sends no webhook events. While another action runs in the project,
-        the request fails with 409 `action_running`. An unknown field in the body is an error. Requires the `manage`
-        permission and feature level 5.
+        The cluster goes through the customers in the order of their IDs, and tests each against the filter when their
+        turn comes. It continues after a failover. Repeating an action changes only the customers who still need it. An
+        action writes one audit entry and sends no webhook events. While another action runs in the project, the request
+        fails with 409 `action_running`. An unknown field in the body is an error. Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -5423,7 +5402,7 @@ paths:
       operationId: createSegment
       tags: [administration]
       summary: Create a segment
-      description: Saves a filter of customers. A project can have 100. Requires the `manage` permission and feature level 4.
+      description: Saves a filter of customers. A project can have 100. Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -5561,10 +5540,9 @@ paths:
       tags: [administration]
       summary: Create a broadcast
       description: >-
-        Creates a draft, from feature level 4. A project can have 100 broadcasts. A text, label, URL or file name that
-        an outbound moderation rule blocks gives `text_blocked`, here and when the broadcast is changed, tried, started
-        or resumed. So does an unapproved wallet address, whatever the wallet rule's action is. Requires the `broadcast`
-        permission.
+        Creates a draft. A project can have 100 broadcasts. A text, label, URL or file name that an outbound moderation
+        rule blocks gives `text_blocked`, here and when the broadcast is changed, tried, started or resumed. So does an
+        unapproved wallet address, whatever the wallet rule's action is. Requires the `broadcast` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -5973,8 +5951,8 @@ paths:
         Stores a file of up to 10 MB on every node, for use in canned replies. Send it as the raw request body with its
         own `Content-Type`, or with `application/octet-stream` to have the type detected from its first bytes.
 
-        A project can store 100 files and 50 MB, and all projects together 500 MB. Requires the
-        `manage` or `broadcast` permission and feature level 4.
+        A project can store 100 files and 50 MB, and all projects together 500 MB. Requires the `manage` or `broadcast`
+        permission.
 
         An unused file is deleted after 24 hours. If the project needs the space, it is deleted sooner, but not within
         15 minutes of an upload that is yet to be used. A retry with the same `Idempotency-Key` continues an interrupted
@@ -6382,8 +6360,7 @@ paths:
       summary: Create a conversion destination
       description: >-
         Adds an ad platform or tracker that conversions are reported to. From then on the project keeps click IDs. A
-        project can have 8. Fails with 422 `private_address` as for outgoing webhooks. Requires the `manage` permission
-        and feature level 4.
+        project can have 8. Fails with 422 `private_address` as for outgoing webhooks. Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -6629,7 +6606,7 @@ paths:
       description: >-
         Queues a conversion again under a new delivery ID. It keeps its event ID, and has the amounts that are current
         when it is sent. Fails with 409 `wrong_state` unless the attempt has `canResend`, and with 422 if the queue is
-        full. The request is audited. Requires the `manage` permission and feature level 5.
+        full. The request is audited. Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -6885,8 +6862,7 @@ paths:
       summary: List delivery attempts
       description: |
         Returns an outgoing webhook's last 30 successful and last 30 failed attempts. An attempt is missing if the
-        leader failed before it could commit the result. Requires the `manage` permission, and fails with 409
-        `needs_level` below feature level 4.
+        leader failed before it could commit the result. Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -7177,7 +7153,7 @@ paths:
       summary: Delete an agent
       description: >-
         Deletes an archived agent for good. Removes the login, password, API tokens, preferences and memberships.
-        History keeps the name. Requires an administrator and feature level 3.
+        History keeps the name. Requires an administrator.
       parameters:
         - {$ref: '#/components/parameters/ConfirmDeletion'}
         - {$ref: '#/components/parameters/Fresh'}
@@ -7209,7 +7185,7 @@ paths:
       summary: Archive an agent
       description: >-
         Deactivates the account, like setting `isActive` to false. Callers cannot archive their own account. Requires an
-        administrator and feature level 3.
+        administrator.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -7247,7 +7223,7 @@ paths:
       tags: [administration]
       summary: Restore an agent
       description: >-
-        Activates the account, like setting `isActive` to true. Requires an administrator and feature level 3.
+        Activates the account, like setting `isActive` to true. Requires an administrator.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -7279,9 +7255,9 @@ paths:
       summary: Issue an invitation or password reset link
       description: >-
         Returns a link with which the agent chooses a password. The link works once and expires after 7 days. The
-        agent's current password, sign-ins and earlier links end at once. The account must be active and must not be
-        the caller's own. Requires an administrator and feature level 2. While passwords are off, fails with 409
-        `last_emergency_admin` for the last emergency administrator who has a password.
+        agent's current password, sign-ins and earlier links end at once. The account must be active and must not be the
+        caller's own. Requires an administrator. While passwords are off, fails with 409 `last_emergency_admin` for the
+        last emergency administrator who has a password.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -7393,8 +7369,8 @@ paths:
       tags: [administration]
       summary: End a sign-in of an account
       description: >-
-        Ends the sign-in and closes its consoles on every node. Requires an administrator and feature level 6. An API
-        token needs the `manage` scope.
+        Ends the sign-in and closes its consoles on every node. Requires an administrator. An API token needs the
+        `manage` scope.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -7640,7 +7616,7 @@ paths:
       summary: Delete a magic link
       description: >-
         Deletes an archived link for good. Reports stay readable. Only a link of the same project can reuse the code.
-        Requires the `manage` permission and feature level 3.
+        Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/ConfirmDeletion'}
         - {$ref: '#/components/parameters/Fresh'}
@@ -7671,7 +7647,7 @@ paths:
       tags: [administration]
       summary: Archive a magic link
       description: >-
-        Clicks get status 410. Earlier clicks still attribute. Requires the `manage` permission and feature level 3.
+        Clicks get status 410. Earlier clicks still attribute. Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -7702,8 +7678,7 @@ paths:
       tags: [administration]
       summary: Restore a magic link
       description: >-
-        The link redirects again, unless it is disabled or expired. Requires the `manage` permission and feature level
-        3.
+        The link redirects again, unless it is disabled or expired. Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -7759,8 +7734,8 @@ paths:
         The audit log records changes to projects, members, tags, message templates, moderation rules, pools, links,
         webhooks, accounts, API tokens and the feature level. It also records erasures. Requests that were rejected or
         changed nothing are not recorded. Entries are kept for 400 days, subject to the per-account limit in
-        docs/reference/limits.md. Administrators see all entries. Managers see the entries of their projects.
-        From feature level 6, it also records changes of cluster membership, and sign-ins in a separate list.
+        docs/reference/limits.md. Administrators see all entries. Managers see the entries of their projects. It also
+        records changes of cluster membership, and sign-ins in a separate list.
       parameters:
         - name: log
           in: query
@@ -8377,8 +8352,7 @@ components:
       schema: {type: string, pattern: '^"[0-9]+"$'}
     SettingETag:
       description: >-
-        The resource's version, a hyphen and a digest of the response body. `If-Match` compares only the version. Absent
-        below feature level 2.
+        The resource's version, a hyphen and a digest of the response body. `If-Match` compares only the version.
       schema: {type: string, pattern: '^"[0-9]+-[0-9a-f]+"$'}
     UnknownFields:
       description: The percent-encoded paths of up to ten fields of the request body that were ignored.
@@ -8863,7 +8837,7 @@ components:
     ETag:
       type: string
       pattern: '^[0-9]+$'
-      description: The version of the resource. Send it in double quotes as `If-Match`. Absent below feature level 2.
+      description: The version of the resource. Send it in double quotes as `If-Match`.
     Next: {type: [string, 'null'], description: 'The cursor of the next page, or null on the last page.'}
     Limit: {type: integer, minimum: 0, maximum: 1000000, description: 0 means no limit.}
     Rate:
@@ -8901,15 +8875,14 @@ components:
         - `reply`: Receive, claim and reply to sessions. See unassigned sessions and the member's own sessions.
         - `transfer`: Transfer the member's own sessions.
         - `manage`: See and act on all sessions, change the project's settings and read its reports.
-        - `broadcast`: Create and send broadcasts, from feature level 4. `manage` does not include it; administrators
-          need no entry.
+        - `broadcast`: Create and send broadcasts. `manage` does not include it; administrators need no entry.
     Mode:
       type: string
       enum: [roundRobin, onlineFirst, fairShare]
       description: >-
         How routing chooses among the eligible agents. `roundRobin` (the default) takes turns in member list order.
-        `onlineFirst` uses the `balance` setting. `fairShare` (feature level 7) shares new leads by each member's
-        `weight` and time receiving. The mode also determines the default of `assignOffline`.
+        `onlineFirst` uses the `balance` setting. `fairShare` shares new leads by each member's `weight` and time
+        receiving. The mode also determines the default of `assignOffline`.
     Balance:
       type: string
       enum: [roundRobin, leastLoaded, random]
@@ -8921,16 +8894,15 @@ components:
       minimum: 0
       maximum: 86400
       description: >-
-        In `fairShare` mode, the period for which each agent gets only their share of the leads that arrived while nobody
-        was receiving; see docs/concepts/routing.md#the-backlog. 0 turns this off. Defaults to 1,800. Requires feature
-        level 7.
+        In `fairShare` mode, the period for which each agent gets only their share of the leads that arrived while
+        nobody was receiving; see docs/concepts/routing.md#the-backlog. 0 turns this off. Defaults to 1,800.
     HeadStart:
       type: integer
       minimum: 0
       maximum: 86400
       description: >-
         The seconds by which a session is queued as if it had waited longer; see docs/concepts/routing.md#head-starts.
-        Responses omit 0. Requires feature level 7.
+        Responses omit 0.
     Scope:
       type: string
       enum: [allAgents, specifiedAgents]
@@ -9005,7 +8977,7 @@ components:
               expiresAt:
                 $ref: '#/components/schemas/Time'
                 description: An open console that uses the sign-in extends it, up to 7 days after `createdAt`.
-              userAgent: {type: [string, 'null'], description: Up to 256 bytes. Null if created below feature level 3.}
+              userAgent: {type: [string, 'null'], description: Up to 256 bytes. Null if created before release 0.2.0.}
               address: {type: [string, 'null'], description: The IP address at sign-in. Null like `userAgent`.}
         next: {$ref: '#/components/schemas/Next'}
     CustomerKind:
@@ -9151,7 +9123,7 @@ components:
             reassignSoon]
           description: |
             A project's managers get `overdue` when a customer has waited too long. Only in a project with
-            `reassignWhenAway`, an absent agent gets `reassignSoon` before they lose a session. Feature level 5 adds:
+            `reassignWhenAway`, an absent agent gets `reassignSoon` before they lose a session. The other kinds are:
 
             - `undelivered`: A reply that the agent wrote, or one in their session, failed or may not have arrived.
             - `edited`: The customer edited a message in a session that the agent has or completed.
@@ -9358,10 +9330,9 @@ components:
         parameters: {type: string}
     SSORules:
       description: >-
-        Applied at each company sign-in, and from feature level 6 at each periodic check that can read the claim.
-        A person whose claim has a rule's value gets its permissions, and an account
-        if they have none. The permissions are removed when no rule gives them any more, whereas those given by hand
-        stay. Rules need a `claim`, and never make administrators.
+        Applied at each company sign-in and at each periodic check that can read the claim. A person whose claim has a
+        rule's value gets its permissions, and an account if they have none. The permissions are removed when no rule
+        gives them any more, whereas those given by hand stay. Rules need a `claim`, and never make administrators.
       type: array
       maxItems: 200
       items:
@@ -9512,7 +9483,7 @@ components:
     ReplyLanguage:
       description: >-
         The language for translated replies is `chosen`, or else `detected`, or else the session's `spokenLanguage`. A
-        session has this from feature level 5 on, once a language is detected or chosen.
+        session has this once a language is detected or chosen.
       type: object
       required: [detected, chosen]
       properties:
@@ -9624,7 +9595,7 @@ components:
       description: >-
         The agent's own words, if `text` is their translation. They are stored and searchable, but neither moderated nor
         sent to the customer. A reply of several messages has them on the first. An edit has only the original that is
-        sent with it. Requires feature level 4, but not that translation is on.
+        sent with it. Translation need not be on.
       type: object
       required: [text, language]
       properties:
@@ -9644,7 +9615,7 @@ components:
     Seen:
       description: >-
         The log index at which the caller last read the session's history. The request fails with 409 `customer_wrote`
-        if the customer has written or edited a message since then. Ignored below feature level 5.
+        if the customer has written or edited a message since then.
       type: string
       pattern: '^[0-9]{1,18}$'
     Version:
@@ -9667,7 +9638,7 @@ components:
           $ref: '#/components/schemas/ID'
           description: >-
             A pool with `acceptsTransfers`, to which the session is restricted until it is completed. `to` must be `any`
-            or absent. Requires feature level 7.
+            or absent.
         passCustomer:
           type: boolean
           description: >-
@@ -9709,8 +9680,8 @@ components:
       type: string
       enum: [webhook, polling]
       description: >-
-        How the bot's updates arrive. A project that is created without `webhookSecret` defaults to `polling`, which
-        needs feature level 3. Changing this setting never removes another program's webhook.
+        How the bot's updates arrive. A project that is created without `webhookSecret` defaults to `polling`. Changing
+        this setting never removes another program's webhook.
     WebhookSet:
       type: object
       required: [url, description]
@@ -9856,14 +9827,14 @@ components:
           description: True if the cluster was restored as a rehearsal and contacts no outside service. Otherwise absent.
         maxCannedReplies:
           type: integer
-          description: How many canned replies of its own the account may keep. Absent below feature level 7.
+          description: How many canned replies of its own the account may keep.
         manual:
           type: string
           description: The path at which the node serves the manual. Absent if it has no manual of its version.
         preferences:
           type: object
           additionalProperties: {type: string}
-          description: The account's console preferences. Absent below feature level 3 and for an API token.
+          description: The account's console preferences. Absent for an API token.
 
     Preferences:
       type: object
@@ -9974,12 +9945,11 @@ components:
         botProblems:
           type: array
           items: {$ref: '#/components/schemas/BotProblem'}
-          description: Why the bot cannot receive or send. Absent while it can, and below feature level 7.
+          description: Why the bot cannot receive or send. Absent while it can.
         visibleFeatures:
           type: object
           description: >-
-            The console lists an optional feature that is in any of these arrays. Absent below feature level 5, where it
-            lists all of them.
+            The console lists an optional feature that is in any of these arrays.
           required: [turnedOn, inUse, permitted]
           properties:
             turnedOn:
@@ -10037,8 +10007,7 @@ components:
             - `foreignToken`: The token belongs to another project and has no effect on routing.
     LastMessage:
       description: >-
-        The last message, with its edits from feature level 4. A customer's edit after the last reply takes that
-        reply's place.
+        The last message, with its edits. A customer's edit after the last reply takes that reply's place.
       type: [object, 'null']
       required: [text, kind, at, from]
       properties:
@@ -10152,8 +10121,8 @@ components:
             lastSource:
               $ref: '#/components/schemas/Source'
               description: >-
-                The customer's last link across this session and all earlier ones. From feature level 5, a new session
-                prefers the last earlier link that was clicked within the attribution window.
+                The customer's last link across this session and all earlier ones. A new session prefers the last
+                earlier link that was clicked within the attribution window.
         source: {$ref: '#/components/schemas/Source', description: The last link that led to this session.}
         firstSource: {$ref: '#/components/schemas/Source', description: The first link that led to this session.}
         openedAt: {$ref: '#/components/schemas/Time'}
@@ -10206,7 +10175,7 @@ components:
         sending: {$ref: '#/components/schemas/Sending'}
         updatedAt:
           $ref: '#/components/schemas/Time'
-          description: When the session or its history last changed. Absent below feature level 6.
+          description: When the session or its history last changed.
         completedAt:
           oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]
           description: When the session was completed. Null while it is open.
@@ -10214,7 +10183,7 @@ components:
         undelivered:
           description: >-
             Present while replies of agents are `failed` or `uncertain` and await a decision, in any state of the
-            session. A reply leaves it when it is resent, dismissed, withdrawn or confirmed. From feature level 5.
+            session. A reply leaves it when it is resent, dismissed, withdrawn or confirmed.
           type: object
           required: [messages, index, author]
           properties:
@@ -10249,8 +10218,7 @@ components:
             When the session woke, unless its own agent woke it. Absent again after a reply, a snooze or completion.
         previous:
           description: >-
-            The ID of the customer's previous session. Null if there is none, if it was erased, or if this session was
-            opened below feature level 2.
+            The ID of the customer's previous session. Null if there is none, or if it was erased.
           oneOf: [{$ref: '#/components/schemas/ID'}, {type: 'null'}]
         decision:
           $ref: '#/components/schemas/Decision'
@@ -10553,9 +10521,9 @@ components:
             - `message`: A message from the customer, an agent or `staff`, or an automatic message.
             - `revised`, `deleted`: An agent edited or deleted the message in `of`. If that message was already sent,
               this item has its own `delivery`.
-            - `edited`: The customer or `staff` edited a message. The item has the new content and is added to the customer's
-              latest session. A live location has one such item, which is overwritten with each new position.
-              From feature level 6, an edit that no agent or bot would see opens a session and is a `message` instead.
+            - `edited`: The customer or `staff` edited a message. The item has the new content and is added to the
+              customer's latest session. A live location has one such item, which is overwritten with each new position.
+              An edit that no agent or bot would see opens a session and is a `message` instead.
             - `reaction`: The customer set or removed a reaction on the message in `of`. `text` is a summary. The item is
               added to the customer's latest session and never opens or reopens one.
             - `messagesDeleted`: Either side of a Business chat deleted the messages in `numbers`, which can belong to
@@ -10654,9 +10622,9 @@ components:
           type: object
           description: >-
             Present if the bot sent (`message`), edited (`revised`) or deleted (`deleted`) a message, or if its call was
-            `refused`. An edit has the whole new message. From feature level 5, it replaces the item of the version
-            before it, unless the customer may have reacted to that.
-            Telegram does not return the content of a copy, whose `messageKind` is `copy`.
+            `refused`. An edit has the whole new message. It replaces the item of the version before it, unless the
+            customer may have reacted to that. Telegram does not return the content of a copy, whose `messageKind` is
+            `copy`.
           required: [action, buttons]
           properties:
             messageId: {type: string, description: The Telegram message ID. Absent after an erasure.}
@@ -10689,16 +10657,16 @@ components:
           $ref: '#/components/schemas/Time'
           description: >-
             When the customer wrote the item, if Telegram delivered it between five seconds and seven days later. `at`
-            is always the time of arrival. Requires feature level 3.
+            is always the time of arrival.
         topic:
           type: string
           pattern: '^[0-9]+$'
-          description: The ID of the private-chat topic that the customer wrote in. Requires feature level 3.
+          description: The ID of the private-chat topic that the customer wrote in.
         forwardedFrom:
           $ref: '#/components/schemas/Origin'
           description: >-
-            The author of a forwarded message. Below feature level 3, this field, `externalReply` and `quote` are
-            appended to `text` in square brackets instead.
+            The author of a forwarded message. In a message that release 0.1.0 stored, this field, `externalReply` and
+            `quote` are appended to `text` in square brackets instead.
         externalReply:
           type: object
           description: The message or story in another chat or topic that the customer replied to.
@@ -10710,8 +10678,7 @@ components:
           type: string
           description: >-
             Up to 1,024 bytes from the beginning of the message that this one replies to, or a description of its file,
-            as Telegram sent it along. Absent if that message is `deleted`, or if moderation discards or hides the
-            text. From feature level 6.
+            as Telegram sent it along. Absent if that message is `deleted`, or if moderation discards or hides the text.
         quote:
           type: string
           description: >-
@@ -10721,7 +10688,7 @@ components:
           type: boolean
           description: >-
             True in the history for a customer's message that the bot program has deleted, for any deleted message of a
-            Business chat, and for their edits. Show such an item only on request. Needs feature level 5.
+            Business chat, and for their edits. Show such an item only on request.
         number:
           type: string
           pattern: '^[0-9]+$'
@@ -10775,8 +10742,7 @@ components:
         hold:
           type: object
           description: >-
-            Why a `queued` message is not being sent. Absent while it only waits for its turn. Below feature level 7, only
-            the rate limits of Business accounts and groups are reported.
+            Why a `queued` message is not being sent. Absent while it only waits for its turn.
           required: [reason]
           properties:
             reason: {type: string, enum: [rateLimit, outage], description: "Telegram's rate limit holds the chat or the bot, or Telegram does not respond."}
@@ -10869,7 +10835,7 @@ components:
             step: {type: string, description: The step's ID.}
             name:
               type: string
-              description: The step's name at the time, as in `MenuStep.name`. Absent for `edit` and below feature level 5.
+              description: The step's name at the time, as in `MenuStep.name`. Absent for `edit`, and before release 0.4.0.
             type: {type: string, enum: [buttons, question, handover, end]}
             via:
               type: string
@@ -11022,7 +10988,7 @@ components:
           items: {$ref: '#/components/schemas/ID'}
           description: >-
             The agents to notify. The text is not searched for names. The request fails with 422 `invalid` if one of
-            them cannot see the session. Requires feature level 4.
+            them cannot see the session.
     Mention:
       type: object
       required: [id, project, session, ordinal, customer, at, agent, text]
@@ -11164,8 +11130,7 @@ components:
           type: string
           pattern: '^([1-9][0-9]{0,17}|none)$'
           description: >-
-            The ID of the customer's dedicated agent, who may have left, or `none` for customers without one. Requires
-            feature level 7.
+            The ID of the customer's dedicated agent, who may have left, or `none` for customers without one.
     CustomerList:
       type: object
       required: [index, items, next, total]
@@ -11305,7 +11270,7 @@ components:
           enum: [segment, filter, all]
           description: >-
             Who gets it. `segmentId` and `filter` imply their kind, so only `all` must be stated. Fields that contradict
-            each other are refused. `filter` and `all` need feature level 5.
+            each other are refused.
         segmentId: {type: string, description: 'The ID of a segment. `"0"` is the same as leaving it out.'}
         filter:
           oneOf: [{$ref: '#/components/schemas/CustomerFilter'}, {type: 'null'}]
@@ -11409,7 +11374,7 @@ components:
             sent: {type: integer, description: Messages that Telegram accepted.}
             uncertain: {type: integer, description: Messages that may have arrived. They cannot be sent again.}
             failed: {type: integer, description: Messages that failed for another reason than `blocked`.}
-            walletBlocked: {type: integer, description: Those of `failed` that the wallet rule blocked. Counted from level 5.}
+            walletBlocked: {type: integer, description: Those of `failed` that the wallet rule blocked.}
             blocked: {type: integer, description: Customers who turned out to have blocked the bot or deleted their account.}
             skipped:
               type: integer
@@ -11439,15 +11404,15 @@ components:
                   amount: {type: string, description: 'A decimal, which can be negative.'}
         presses:
           description: >-
-            For each of `buttons`, the number of recipients who pressed it. Null for a URL button, whose presses Telegram
-            does not report, and unless the broadcast has begun at feature level 5.
+            For each of `buttons`, the number of recipients who pressed it. Null for a URL button, whose presses
+            Telegram does not report, and if the broadcast has not begun or began before release 0.4.0.
           type: array
           items: {type: [integer, 'null']}
         hasLists:
           type: boolean
           description: >-
-            Whether the customers behind the counts can be listed. It becomes true when the broadcast begins at feature
-            level 5, and false again when the project's newer broadcasts need the space.
+            Whether the customers behind the counts can be listed. It becomes true when the broadcast begins, and false
+            again when the project's newer broadcasts need the space.
         etag: {type: string, description: The version for `If-Match`. Sending does not change it.}
     Broadcasts:
       type: object
@@ -11582,10 +11547,10 @@ components:
       additionalProperties: {type: string}
     Formatting:
       description: >-
-        The formatted versions of a text, by language code or `default`. Texts are never parsed as markup. Responses omit
-        this field if no version is formatted, and `{}` removes all formatting. Entities need feature level 5. Their
-        offsets refer to the text with its placeholders, and move when those are filled in. A value is formatted like
-        the first letter of its placeholder's name. Placeholders in a `url` are not filled in.
+        The formatted versions of a text, by language code or `default`. Texts are never parsed as markup. Responses
+        omit this field if no version is formatted, and `{}` removes all formatting. Their offsets refer to the text
+        with its placeholders, and move when those are filled in. A value is formatted like the first letter of its
+        placeholder's name. Placeholders in a `url` are not filled in.
       type: object
       maxProperties: 21
       additionalProperties:
@@ -11671,14 +11636,14 @@ components:
         type: {type: string, enum: [buttons, question, handover, end]}
         name:
           description: >-
-            What your team calls the step (feature level 5). Without one, the history, the report and problems show the
-            start of its text, or else the label of a button to it, or its ID.
+            What your team calls the step. Without one, the history, the report and problems show the start of its text,
+            or else the label of a button to it, or its ID.
           type: [string, 'null']
           maxLength: 64
         keywords:
           description: >-
-            Messages that open the step (feature level 5). The whole message must match, apart from case, spaces and
-            punctuation. A menu can have 100 in all.
+            Messages that open the step. The whole message must match, apart from case, spaces and punctuation. A menu
+            can have 100 in all.
           type: array
           items: {type: string, minLength: 1, maxLength: 64}
         text:
@@ -11704,7 +11669,7 @@ components:
               step: {$ref: '#/components/schemas/MenuTarget'}
               url: {type: string, maxLength: 1024, description: 'An `https`, `http` or `tg` URL, instead of `step`.'}
               sets:
-                description: What a press sets for the customer (feature level 5). Not with `url`.
+                description: What a press sets for the customer. Not with `url`.
                 type: object
                 properties:
                   tag: {type: string, description: The name of a customer tag to add.}
@@ -11713,8 +11678,8 @@ components:
                   language: {type: string, description: "The customer's language from now on, such as `pt-br`."}
         answer:
           description: >-
-            For `question`, what it accepts. `phone` accepts only the customer's own contact, and `anyPhone` (feature
-            level 5) also a typed number. A second invalid answer reaches a person. Defaults to `text`.
+            For `question`, what it accepts. `phone` accepts only the customer's own contact, and `anyPhone` also a
+            typed number. A second invalid answer reaches a person. Defaults to `text`.
           type: string
           enum: [text, number, email, phone, anyPhone]
         field:
@@ -11734,12 +11699,11 @@ components:
           $ref: '#/components/schemas/LocalizedText'
           description: For a `phone` or `anyPhone` question, the label of the contact button, at most 64 characters.
         allowBack:
-          description: For `question`, whether it offers Back (feature level 5). Defaults to false.
+          description: For `question`, whether it offers Back. Defaults to false.
           type: boolean
         allowSkip:
           description: >-
-            For `question`, whether it offers Skip, which leads to `next` without an answer (feature level 5). Defaults
-            to false.
+            For `question`, whether it offers Skip, which leads to `next` without an answer. Defaults to false.
           type: boolean
         skipLabel:
           $ref: '#/components/schemas/LocalizedText'
@@ -11821,11 +11785,11 @@ components:
       description: >-
         The rule for TRON, Ethereum, Bitcoin and TON addresses in texts to customers. A request without it leaves it
         unchanged, and a response omits it while it is off and has no addresses. A match is recorded as the rule
-        `wallet:TRON`, `wallet:Ethereum`, `wallet:Bitcoin` or `wallet:TON`. It needs feature level 4.
-        It also reads file names and the language of code blocks. With `block`, a member without the Manage
-        permission cannot put an unapproved address into a customer field (422). Each message is checked again when it
-        is sent, and fails with the `failureCode` `walletBlocked`. That applies to all messages with `block`, and to
-        broadcasts with any action. A bot program's calls are not checked.
+        `wallet:TRON`, `wallet:Ethereum`, `wallet:Bitcoin` or `wallet:TON`. It also reads file names and the language of
+        code blocks. With `block`, a member without the Manage permission cannot put an unapproved address into a
+        customer field (422). Each message is checked again when it is sent, and fails with the `failureCode`
+        `walletBlocked`. That applies to all messages with `block`, and to broadcasts with any action. A bot program's
+        calls are not checked.
       type: object
       required: [action]
       properties:
@@ -11866,7 +11830,7 @@ components:
       description: >-
         The versions of the automatic messages by language. A session gets the closest version for its language: for
         `pt-br` that is `pt-br`, then `pt`, then the message's own field. A request replaces the versions of all
-        messages, and needs feature level 4 to set any.
+        messages.
       type: object
       properties:
         welcome: {$ref: '#/components/schemas/TextVersions'}
@@ -11882,10 +11846,10 @@ components:
       description: >-
         The automatic messages (`welcome`, `privacyNotice`, `nobodyAvailable` and `outOfHours`) are limited to 4,096
         bytes each. An empty message is not sent. Automatic messages support the placeholders `{customer}`,
-        `{customer.KEY}` for a customer field, `{project}`
-        and `{minutes}`, which is the expected wait. Lines that contain `{minutes}` are omitted while the expected wait
-        is unknown. From feature level 5, a placeholder can name a fallback for an empty value, as in `{customer|there}`.
-        A fallback has no braces or line breaks, and keeps a line with `{minutes|a few}`.
+        `{customer.KEY}` for a customer field, `{project}` and `{minutes}`, which is the expected wait. Lines that
+        contain `{minutes}` are omitted while the expected wait is unknown. A placeholder can name a fallback for an
+        empty value, as in `{customer|there}`. A fallback has no braces or line breaks, and keeps a line with
+        `{minutes|a few}`.
       type: object
       properties:
         tags:
@@ -11907,7 +11871,7 @@ components:
           maxLength: 4096
           description: >-
             Sent instead of `nobodyAvailable` outside business hours. If this message is empty, `nobodyAvailable` is
-            sent. From feature level 4, it is also sent in open sessions, and only once per customer and closed period.
+            sent. It is also sent in open sessions, and only once per customer and closed period.
         translations: {$ref: '#/components/schemas/DeskTranslations'}
         formatting: {$ref: '#/components/schemas/DeskFormatting'}
     Desk:
@@ -11980,39 +11944,38 @@ components:
         pushNotifications:
           type: boolean
           description: >-
-            If true, agents can register devices and receive Web Push notifications about the project's sessions. Defaults
-            to false. Requires feature level 4.
+            If true, agents can register devices and receive Web Push notifications about the project's sessions.
+            Defaults to false.
         phoneAvailabilitySeconds:
           type: integer
           minimum: 0
           maximum: 86400
           description: >-
             The longest period for which an agent can be available on their phone. It has no effect without
-            `pushNotifications`. The default of 0 does not allow it. Requires feature level 4.
+            `pushNotifications`. The default of 0 does not allow it.
         phoneOpenSeconds:
           type: integer
           minimum: 0
           maximum: 3600
           description: >-
-            How long an agent on their phone has to open an automatically assigned session before it is routed again.
-            0 disables the timer. Defaults to 120. Requires feature level 4.
+            How long an agent on their phone has to open an automatically assigned session before it is routed again. 0
+            disables the timer. Defaults to 120.
         features:
           type: array
           items: {$ref: '#/components/schemas/OptionalFeature'}
           description: >-
             The optional features that are turned on in the console's navigation. The array replaces the stored one, and
-            changes nothing else. Every feature works in the API regardless. Empty by default. Requires feature level 5.
+            changes nothing else. Every feature works in the API regardless. Empty by default.
         preferPreviousAgent:
           type: boolean
           description: >-
-            If true, a returning customer's new session goes to the agent of their previous one, provided that this agent
-            is eligible and no agent whom a link or customer tag prefers is. Defaults to false. Requires feature level 4.
+            If true, a returning customer's new session goes to the agent of their previous one, provided that this
+            agent is eligible and no agent whom a link or customer tag prefers is. Defaults to false.
         dedicatedAgents:
           type: boolean
           description: >-
             If true, the first assigned agent who answers a customer becomes their dedicated agent, and gets their later
-            sessions whenever eligible; see docs/concepts/routing.md#dedicated-agents. Defaults to false. Requires feature
-            level 7.
+            sessions whenever eligible; see docs/concepts/routing.md#dedicated-agents. Defaults to false.
         claimOnly:
           type: boolean
           description: >-
@@ -12051,8 +12014,8 @@ components:
           minimum: 0
           maximum: 604800
           description: >-
-            The time within which every customer message should be answered, counted in business hours. The default of
-            0 sets no target. Requires feature level 4.
+            The time within which every customer message should be answered, counted in business hours. The default of 0
+            sets no target.
         firstReplyMoves:
           type: integer
           minimum: 0
@@ -12064,12 +12027,12 @@ components:
           type: boolean
           description: >-
             Whether a missed reply target reassigns the session, once its agent has had the whole time. Defaults to
-            false. Requires feature level 7.
+            false.
         reassignWhenAway:
           type: boolean
           description: >-
             Whether `goneSeconds` also applies to agents who are away or have only hidden or stale tabs. They are warned
-            after half the time. Otherwise, managers are alerted. Defaults to false. Requires feature level 7.
+            after half the time. Otherwise, managers are alerted. Defaults to false.
         goneSeconds:
           type: integer
           minimum: 0
@@ -12104,14 +12067,14 @@ components:
           pattern: '^[A-Za-z0-9_.-]*$'
           description: >-
             The query parameter in which a tracker or ad network passes its click ID, such as `subid`. Letter case does
-            not matter. While this is set or the project has a conversion destination, new clicks keep their
-            `clickIds` and `gpc`. Needs feature level 4.
+            not matter. While this is set or the project has a conversion destination, new clicks keep their `clickIds`
+            and `gpc`.
         sessionRetentionSeconds:
           type: integer
           maximum: 316224000
           description: >-
             How long a session and its messages are kept after its completion. Older sessions are deleted permanently,
-            starting at once. The default of 0, or a negative value, keeps sessions indefinitely. Needs feature level 3.
+            starting at once. The default of 0, or a negative value, keeps sessions indefinitely.
         hours: {$ref: '#/components/schemas/Hours'}
         botProgram: {$ref: '#/components/schemas/BotProgramSettings'}
         ratings: {$ref: '#/components/schemas/RatingSettings'}
@@ -12120,7 +12083,7 @@ components:
       type: object
       description: >-
         The kinds of chats that the project serves besides private chats with its bot. A manager must also approve each
-        account and group. Both are initially off. Requires feature level 5. An update keeps the fields that it omits.
+        account and group. Both are initially off. An update keeps the fields that it omits.
       properties:
         business: {type: boolean, description: Chats with Telegram Business accounts that connect the bot.}
         groups: {type: boolean, description: Groups that the bot is a member of.}
@@ -12134,7 +12097,7 @@ components:
           type: boolean
           description: >-
             Whether a group opens sessions only for messages that mention the bot or a colleague, or reply to one. Other
-            messages are still stored. Off by default. Needs feature level 6.
+            messages are still stored. Off by default.
         anonymousAdministrators:
           type: string
           enum: [client, staff]
@@ -12202,8 +12165,8 @@ components:
     RatingSettings:
       type: object
       description: >-
-        Whether and how customers are asked to rate completed sessions. Requires feature level 4. An update keeps the
-        fields that it omits. A text has at most 1,000 bytes per language; an empty one is replaced by a built-in text.
+        Whether and how customers are asked to rate completed sessions. An update keeps the fields that it omits. A text
+        has at most 1,000 bytes per language; an empty one is replaced by a built-in text.
       properties:
         enabled: {type: boolean, description: Initially false.}
         askComment: {type: boolean, description: Whether `commentPrompt` follows the first score. Initially true.}
@@ -12304,7 +12267,7 @@ components:
               text: {type: [string, 'null'], description: Null if a moderation rule withholds the comment.}
         next: {$ref: '#/components/schemas/Next'}
     BotProgramSettings:
-      description: How the project shares its bot with your program. Omitted fields keep their values. Needs feature level 4.
+      description: How the project shares its bot with your program. Omitted fields keep their values.
       type: object
       properties:
         enabled: {type: boolean, description: Whether new conversations go to the program.}
@@ -12340,7 +12303,7 @@ components:
         week:
           description: >-
             The weekly periods in which the project is open, in local time. A period ends on the next day if `to` is
-            `00:00` or earlier than `from`, which needs feature level 3. Otherwise `from` and `to` must differ.
+            `00:00` or earlier than `from`. Otherwise `from` and `to` must differ.
           maxItems: 100
           type: array
           items:
@@ -12359,7 +12322,7 @@ components:
         holidays:
           description: >-
             Local days on which the project is closed from midnight to midnight. A request without this field keeps the
-            current holidays. Responses omit an empty list. Needs feature level 3.
+            current holidays. Responses omit an empty list.
           maxItems: 366
           type: array
           items:
@@ -12372,7 +12335,7 @@ components:
           description: >-
             Periods in which the project is closed. Each time is a local time, such as `2026-12-24T12:00`, or an RFC
             3339 timestamp, in the years 1970 to 2100. A request without this field keeps the current closures.
-            Responses omit an empty list. Needs feature level 3.
+            Responses omit an empty list.
           maxItems: 100
           type: array
           items:
@@ -12523,7 +12486,7 @@ components:
             The default of -1 keeps the restriction indefinitely.
         acceptsTransfers:
           type: boolean
-          description: Whether agents can transfer sessions to the pool. Defaults to false. Requires feature level 7.
+          description: Whether agents can transfer sessions to the pool. Defaults to false.
     NewPool:
       allOf: [{$ref: '#/components/schemas/PoolChange'}]
       type: object
@@ -12729,7 +12692,7 @@ components:
           maximum: 1000
           description: >-
             In `fairShare` mode, a member with twice the weight gets twice the leads per hour. If omitted, an existing
-            member keeps their weight, and a new one gets 100. Another value requires feature level 7.
+            member keeps their weight, and a new one gets 100.
     Project:
       description: >-
         A Telegram bot with its members and routing settings. See `ProjectChange` for the meaning of each setting. A
@@ -12889,7 +12852,7 @@ components:
         onlineSeconds:
           type: integer
           minimum: 0
-          description: The total time that the agent has been online. Absent below feature level 2.
+          description: The total time that the agent has been online.
     Agents:
       type: object
       required: [index, items, next]
@@ -12959,9 +12922,6 @@ components:
         - `session.completed`: A session was completed.
         - `link.clicked`: A person clicked one of the project's magic links. Bots and prefetches do not trigger this
           event.
-
-        These types require feature level 4:
-
         - `session.overdue`: A session missed the reply target.
         - `session.opened`: A customer started a session.
         - `session.unassigned`: A session entered the queue. One that goes straight to an agent has only
@@ -12984,8 +12944,7 @@ components:
         - `outcome.recorded`: A lead, sale or refund was recorded.
         - `outcome.corrected`: `agent` corrected or voided an outcome.
 
-        These types require feature level 6. They have `customer` instead of `session`, and expire after 24 hours even
-        if the webhook is disabled:
+        These types have `customer` instead of `session`, and expire after 24 hours even if the webhook is disabled:
 
         - `customer.erased`: A customer was erased. The event has only their ID, and replaces their pending events of
           the next four types.
@@ -13011,7 +12970,7 @@ components:
           type: boolean
           description: >-
             Whether events have message text, file names and the customer's name and username. Defaults to false.
-            Turning it off also applies to pending deliveries. Notes are never included. Requires feature level 4.
+            Turning it off also applies to pending deliveries. Notes are never included.
     NewHook:
       allOf:
         - {$ref: '#/components/schemas/HookChange'}
@@ -13229,9 +13188,9 @@ components:
         - `started`: the visitor started the bot. Once per click.
         - `reachedPerson`: an agent was assigned for the first time after the click. Once per click.
         - `outcome`: an outcome of this type was recorded. A correction applies to a conversion that still waits. One
-          that was sent is neither repeated nor recalled, but a change of type sends the new type's event. From feature
-          level 5, Meta gets a `Purchase` when its amount is added, and each event once for an order. A postback with
-          net amounts gets every correction and refund, also if the refund's type is not among its events.
+          that was sent is neither repeated nor recalled, but a change of type sends the new type's event. Meta gets a
+          `Purchase` when its amount is added, and each event once for an order. A postback with net amounts gets every
+          correction and refund, also if the refund's type is not among its events.
       type: object
       required: ['on', name]
       properties:
@@ -13259,14 +13218,13 @@ components:
             - `google` sends nothing, and offers a CSV file.
 
             Failures are retried like those of outgoing webhooks, for 24 hours. The conversions of one click are sent in
-            order, at least once each, and always with the same event ID. From feature level 5, an event that Meta
-            refuses with `is_transient: false` fails at once, unless the error concerns the token, the pixel or a rate
-            limit.
+            order, at least once each, and always with the same event ID. An event that Meta refuses with `is_transient:
+            false` fails at once, unless the error concerns the token, the pixel or a rate limit.
         enabled:
           type: boolean
           description: >-
             True by default. A disabled destination's queue waits. It gets no new conversions, except for a postback's
-            refunds and corrections from feature level 6.
+            refunds and corrections.
         events: {type: array, minItems: 1, maxItems: 32, items: {$ref: '#/components/schemas/ConversionEvent'}}
         sendContactDetails:
           type: boolean
@@ -13286,10 +13244,10 @@ components:
               `{ttclid}`. A conversion is skipped if the URL has some of these and all are empty.
             - `{event}` (the event's `name`), `{event_id}`, `{time}` (Unix seconds) and `{link}` (its code).
             - `{amount}` (never negative or converted), `{currency}` and `{transaction_id}`.
-            - From feature level 5: `{order_id}`, which an order's lead, sale and refunds share; `{status}`,
-              `{net_amount}` and `{net_currency}` for the order; and `{click_status}`, `{click_net_amount}` and
-              `{click_net_currency}` for all orders of the click. A status is the `name` of the sale, or
-              `rejected` once refunds and corrections leave 0. A net amount can be negative.
+            - `{order_id}`, which an order's lead, sale and refunds share; `{status}`, `{net_amount}` and
+              `{net_currency}` for the order; and `{click_status}`, `{click_net_amount}` and `{click_net_currency}` for
+              all orders of the click. A status is the `name` of the sale, or `rejected` once refunds and corrections
+              leave 0. A net amount can be negative.
             - With `sendContactDetails`: `{email}`, `{phone}` and `{telegram_id}`, not hashed.
         pixelId: {type: string, pattern: '^[0-9]{1,32}$', description: Meta's pixel or dataset ID. Required for `meta`.}
         accessToken:
@@ -13358,7 +13316,7 @@ components:
           description: Why the conversion was skipped. `error` explains it.
         customer:
           type: object
-          description: Absent for a test, after erasure or retention, and for conversions that ended below feature level 5.
+          description: Absent for a test, after erasure or retention, and if it ended before release 0.4.0.
           required: [id, name, username]
           properties:
             id: {type: string, description: The session's `customer.id`.}
@@ -13479,7 +13437,7 @@ components:
           pattern: '^[A-Za-z0-9_-]{0,64}$'
           description: >-
             The start value that the project's bot program receives, as in `/start spring`. With an empty string, the
-            default, it receives a plain `/start`. Requires feature level 4.
+            default, it receives a plain `/start`.
         version:
           type: integer
           minimum: 0
@@ -13507,8 +13465,8 @@ components:
           type: string
           enum: [exact, language]
           description: >-
-            With `language`, `value` is a language that also matches its variants, in any case: `zh` matches `zh-CN`
-            and `zh_TW`. That requires feature level 7. Responses omit `exact`, which is the default.
+            With `language`, `value` is a language that also matches its variants, in any case: `zh` matches `zh-CN` and
+            `zh_TW`. Responses omit `exact`, which is the default.
         project:
           $ref: '#/components/schemas/ID'
           description: The project whose bot the click is redirected to. The caller must manage this project.
@@ -14068,7 +14026,7 @@ components:
         decision: {type: string, enum: [skip, count], description: Absent if the request made none.}
     ImportCampaign:
       description: >-
-        A campaign in a file of ad spend whose link is missing, ambiguous, chosen or remembered. Needs feature level 6.
+        A campaign in a file of ad spend whose link is missing, ambiguous, chosen or remembered.
       type: object
       required: [name, line, isRemembered]
       properties:
@@ -14275,7 +14233,7 @@ components:
           type: [string, 'null']
           description: >-
             The currency to which reports and conversions convert amounts. Null removes it with its rates, and another
-            currency requires new `rates`. Requires feature level 5.
+            currency requires new `rates`.
         rates:
           type: object
           maxProperties: 200
@@ -14317,27 +14275,26 @@ components:
           minLength: 1
           maxLength: 255
           description: >-
-            The order's ID, of at most 255 bytes. An order has one lead, one sale, and one refund for each `refundId`.
-            A repeated request returns the first outcome, even if that was corrected or voided. Another customer, type
-            or amount fails with `transaction_conflict`, unless the outcomes in the way are voided. Refunds are credited
-            as their sale is, in any order of arrival, and must have its currency (422 with the field `currency` and the
+            The order's ID, of at most 255 bytes. An order has one lead, one sale, and one refund for each `refundId`. A
+            repeated request returns the first outcome, even if that was corrected or voided. Another customer, type or
+            amount fails with `transaction_conflict`, unless the outcomes in the way are voided. Refunds are credited as
+            their sale is, in any order of arrival, and must have its currency (422 with the field `currency` and the
             rule `conflict`). An ID has at most 100 outcomes, and is forgotten when their sessions are erased or
-            deleted. Below feature level 5, an ID has one refund and one other outcome, voided or not. From level 6, a
-            refund has no credit while no sale has its ID.
+            deleted. A refund has no credit while no sale has its ID.
         refundId:
           type: [string, 'null']
           minLength: 1
           maxLength: 255
           description: >-
             Tells the partial refunds of one order apart. At most 255 bytes. Requires a type of kind `refund`, a
-            `transactionId` and feature level 5.
+            `transactionId`.
         happenedAt:
           type: [string, 'null']
           format: date-time
           description: >-
             When it happened, if that was not now. Attribution, reports and conversions use this time. It must not be
             before the year 2000. Up to 5 minutes in the future counts as now, and more is refused. A repeated
-            `transactionId` returns the first outcome, whatever its time. Requires feature level 6.
+            `transactionId` returns the first outcome, whatever its time.
     OutcomeChange:
       type: object
       description: An absent field stays as it is. A null `amount` removes the amount and the currency.
@@ -14349,7 +14306,7 @@ components:
         happenedAt:
           type: [string, 'null']
           format: date-time
-          description: As for a new outcome. Null resets it to the time of recording. Requires feature level 6.
+          description: As for a new outcome. Null resets it to the time of recording.
     OutcomeSource:
       type: string
       enum: [agent, api, telegram]
@@ -14460,8 +14417,8 @@ components:
         lastBroadcast:
           type: object
           description: >-
-            The last broadcast that the customer got or may have got; absent if there is none. From feature level 5, a
-            broadcast to a customer whose session is evicted adds no history item.
+            The last broadcast that the customer got or may have got; absent if there is none. A broadcast to a customer
+            whose session is evicted adds no history item.
           required: [broadcast, sentAt]
           properties:
             broadcast: {$ref: '#/components/schemas/Named'}
@@ -14510,8 +14467,7 @@ components:
           type: array
           items: {type: string}
           description: >-
-            The values of removed fields and choices that are not deleted yet. Below feature level 5, they stay stored
-            until the profile next changes.
+            The values of removed fields and choices that are not deleted yet.
         programUpdates:
           type: array
           items: {type: string}
@@ -14595,7 +14551,7 @@ components:
         unrecorded:
           type: integer
           minimum: 0
-          description: The number that began or ended while the project had no hours, or below feature level 7.
+          description: The number that began or ended while the project had no hours, or before release 0.6.0.
     BusinessHoursTimes:
       description: >-
         `firstReply` and `resolution` without the time in which the project was closed, by the hours that applied then.
@@ -14915,8 +14871,7 @@ components:
             `https://t.me/BOT?start=CODE`, for ads that cannot use a redirect. While the link is active, enabled and not
             expired, each start with exactly its code counts, attributes and routes as a click without parameters.
             `start=CODE__ID` also passes a click ID, which is kept as `custom`; Telegram allows 64 characters in all. A
-            bot program receives the start value unchanged. From feature level 5, a repeated ID is the same click.
-            Absent below feature level 4.
+            bot program receives the start value unchanged. A repeated ID is the same click.
         status: {$ref: '#/components/schemas/Lifecycle'}
         projectStatus: {$ref: '#/components/schemas/Lifecycle'}
         name: {type: string}
@@ -15046,8 +15001,7 @@ components:
           type: array
           description: >-
             The elections in the time that this page covers, newest first, whatever the filters. An election precedes
-            the records of its millisecond. The cluster keeps the last 200, from feature level 7 on. Absent if there
-            are none.
+            the records of its millisecond. The cluster keeps the last 200. Absent if there are none.
           items:
             type: object
             required: [at, term]
@@ -15114,6 +15068,12 @@ components:
         leader: {type: [integer, 'null']}
         term: {type: integer}
         level: {type: integer, description: The cluster's current feature level.}
+        levelRisesAt:
+          type: string
+          format: date-time
+          description: >-
+            When the feature level rises by itself, which ends the time for a rollback. Absent unless every member is
+            connected and supports a higher level.
         nodes:
           description: The members. A null field is unknown to the responding node.
           type: array
@@ -15169,7 +15129,7 @@ components:
 
             - `recent`: It has a backup, and the next one is at most two hours late.
             - `pending`: It started in the last two hours, and its first backup has neither succeeded nor failed.
-            - `unknown`: It is unreachable, or runs a release before 0.5.0.
+            - `unknown`: It is unreachable.
             - `overdue`: It has a schedule, but no recent backup.
             - `unscheduled`: It has no schedule.
         newestAt:
@@ -15253,6 +15213,12 @@ components:
         publicURL: {type: string}
         level: {type: integer, description: The cluster's current feature level.}
         newestLevel: {type: integer, description: The highest feature level that this node supports.}
+        levelRisesAt:
+          type: string
+          format: date-time
+          description: >-
+            When the feature level rises by itself, which ends the time for a rollback. Absent unless every member is
+            connected and supports a higher level.
         erasedThrough:
           type: integer
           description: The log index up to which the node has purged erased data from its files.

@@ -221,7 +221,6 @@ extension API {
         var url: String
         /// True if `url` leads to only one of several nodes, and otherwise absent.
         package var dependsOnNode: Bool?
-        /// Absent below level 4, where a code as the start value is not attributed.
         var startUrl: String?
         var name: String
         var project: String
@@ -248,7 +247,7 @@ extension API {
             id = "\(link.id)"
             code = link.settings.code.string
             url = base + "/" + link.settings.code.string
-            if state.level.has(.startCodes), let project = state.project(link.settings.project) {
+            if let project = state.project(link.settings.project) {
                 let bot = project.settings.botUsername
                 startUrl =
                     StartLink.web(base: botBase, bot: bot, payload: link.settings.code).string

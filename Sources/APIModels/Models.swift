@@ -55,8 +55,7 @@ package enum API {
         var newPerMinute: Int
         /// Absent if the agent has never signed in.
         var lastSignIn: String?
-        /// Absent while the cluster's feature level does not count it.
-        var onlineSeconds: Int64?
+        var onlineSeconds: Int64
         var etag: String?
         /// Absent unless the account is linked and an administrator asks.
         var sso: SSOLink?
@@ -76,10 +75,10 @@ package enum API {
         package var isRehearsal: Bool?
         /// The path of the manual; absent unless this node serves it.
         package var manual: String?
-        /// Console preferences; absent below feature level 3 and for an API token.
+        /// Console preferences; absent for an API token.
         package var preferences: [String: String]?
-        /// How many canned replies the account may keep; absent below feature level 7.
-        package var maxCannedReplies: Int?
+        /// How many canned replies the account may keep.
+        package var maxCannedReplies = 0
         /// Absent while company sign-in is off.
         var sso: OwnSSO?
         struct Own: Encodable {
@@ -125,8 +124,7 @@ package enum API {
             var botProblems: [BotProblem]?
             /// True while messages can be translated.
             var translation: Bool?
-            /// Absent below feature level 5, where the console lists every feature.
-            var visibleFeatures: FeatureReasons?
+            var visibleFeatures: FeatureReasons
         }
         struct FeatureReasons: Encodable {
             var turnedOn: [String]
@@ -294,7 +292,6 @@ package enum API {
         var undelivered: Undelivered?
         /// Only in Business accounts and groups.
         var sending: Sending?
-        /// Absent below level 6.
         var updatedAt: String?
         var completedAt: String?
         var suggestion: SuggestionView?

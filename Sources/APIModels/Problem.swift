@@ -97,7 +97,7 @@ package struct Problem: Error, Encodable {
         hint: "Try again in a moment.")
     package static let joining = Problem(
         503, "joining", "Node is catching up",
-        detail: "This node is joining the cluster and has not caught up yet. Nothing was changed.",
+        detail: "This node has not caught up with the cluster yet. Nothing was changed.",
         hint: "Use another node, or try again in a moment.")
     package static let ending = Problem(
         503, "not_ready", "Node not ready",
@@ -117,7 +117,8 @@ package struct Problem: Error, Encodable {
         409, "needs_level", "Feature level too low",
         detail: "The cluster's current feature level does not support this request. Nothing was "
             + "changed.",
-        hint: "Upgrade every node to the new release, then run `roundhouse level raise`.")
+        hint: "The level rises by itself 72 hours after every node is upgraded. To raise it now, "
+            + "run `roundhouse level raise`.")
     package static let versionMissing = Problem(
         428, "version_missing", "Precondition required",
         detail: "A request that changes a session must include the session's version.",

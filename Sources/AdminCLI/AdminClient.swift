@@ -70,8 +70,8 @@ final class AdminClient {
         }
     }
 
-    /// Sends the two-factor code only when the node asks for it, because release 0.1.0 refuses
-    /// the field. Without a code, it asks the user of a terminal for one.
+    /// Sends the two-factor code only when the node asks for it. Without a code, it asks the
+    /// user of a terminal for one.
     private func signIn(_ login: String, _ password: String, code: String?) throws {
         var fields: [JSONValue.Member] = [
             .init("login", .text(Text(login))), .init("password", .text(Text(password))),
@@ -171,24 +171,6 @@ final class AdminClient {
             cursor = answer["next"]?.string
         } while cursor != nil && items.count < limit
         return items
-    }
-
-    /// Like `get`, but nil if the node is of an earlier release that lacks the resource.
-    func getIfSupported(_ path: String) throws -> JSONValue? {
-        do {
-            return try get(path)
-        } catch let failure as AdminFailure where failure.code == EX_NOINPUT {
-            return .none
-        }
-    }
-
-    /// Like `items`, but empty if the node is of an earlier release that lacks the list.
-    func itemsIfSupported(_ path: String) throws -> [JSONValue] {
-        do {
-            return try items(path)
-        } catch let failure as AdminFailure where failure.code == EX_NOINPUT {
-            return []
-        }
     }
 
     private func document(_ response: HTTPResponse) throws -> JSONValue {

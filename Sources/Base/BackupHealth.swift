@@ -75,7 +75,6 @@ package struct BackupHealth: Equatable, Sendable {
                 + "node's configuration"
         }
         guard reports(.unknown) else { return nil }
-        return "no node reports a recent backup; one that is down or runs an earlier release may "
-            + "have one"
+        return "no node reports a recent backup; one that is down may have one"
     }
 }

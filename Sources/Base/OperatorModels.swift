@@ -43,9 +43,9 @@ package struct StatusView: Codable {
         package var isReachable: Bool
         /// The highest feature level that it applies, as far as the node asked can tell.
         package var newestLevel: UInt32?
-        /// Whether it is a voter whose data directory does not count yet. Absent before 0.3.0.
-        package var isRejoining: Bool?
-        /// Absent if the member is unreachable, and before 0.5.0.
+        /// Whether it is a voter whose data directory does not count yet.
+        package var isRejoining: Bool
+        /// Absent if the member is unreachable.
         package var isReady: Bool?
         /// Why it is not ready.
         package var reason: String?
@@ -54,7 +54,7 @@ package struct StatusView: Codable {
 
         package init(
             node: UInt64, peer: String? = nil, isVoter: Bool, isReachable: Bool,
-            newestLevel: UInt32? = nil, isRejoining: Bool? = nil
+            newestLevel: UInt32? = nil, isRejoining: Bool
         ) {
             self.node = node
             self.isRejoining = isRejoining
@@ -87,35 +87,36 @@ package struct StatusView: Codable {
     package var members: [Member]
     package var membership: [Membership]
     package var isMembershipCommitted: Bool
-    /// The lowest ID that a new member may have. Nil from release 0.1.0.
+    /// The lowest ID that a new member may have. Nil until the node knows the members.
     package var nextNode: UInt64?
-    /// The room of the disk: ok, low or full. Nil from a release that does not watch it.
-    package var disk: String?
+    /// The room of the disk: ok, low or full.
+    package var disk: String
     package var diskFreeBytes: UInt64?
     /// What is wrong with the disk, or with the rows on it.
-    package var storageNotes: [String]?
+    package var storageNotes: [String]
     package var ready: Bool
     package var reason: String?
     package var logTime: String
     package var publicURL: String
     /// The feature level in force, and the highest that this node applies.
-    package var level: UInt32?
-    package var newestLevel: UInt32?
+    package var level: UInt32
+    package var newestLevel: UInt32
+    /// When the level rises by itself, which ends the time for a rollback. Nil unless every member
+    /// is connected and supports a higher level.
+    package var levelRisesAt: String?
     /// Up to which log index nothing erased is in this node's files, and up to where customers
-    /// were erased. Nil from a release that erases nobody.
-    package var erasedThrough: Int64?
-    package var lastErasure: Int64?
-    /// The following are nil from release 0.1.0.
-    package var electionTimeoutMilliseconds: Int64?
-    package var clocks: [Clock]?
+    /// were erased.
+    package var erasedThrough: Int64
+    package var lastErasure: Int64
+    package var electionTimeoutMilliseconds: Int64
+    package var clocks: [Clock]
     package var logTimeSkewMilliseconds: Int64?
-    package var clockNotes: [String]?
+    package var clockNotes: [String]
     /// True if the node belongs to a rehearsal, and otherwise nil.
     package var isRehearsal: Bool?
-    /// The following are nil from releases before 0.4.0.
-    package var indexed: Indexed?
-    package var queuedLogLines: Int?
-    /// The whole cluster's backups. Nil in a rehearsal, and from releases before 0.5.0.
+    package var indexed = Indexed(search: 0, reports: 0, journal: 0)
+    package var queuedLogLines = 0
+    /// The whole cluster's backups. Nil in a rehearsal.
     package var backup: BackupHealth.View?
     /// This node's `ArchiveHealth`; nil unless it archives its log.
     package var archive: String?
@@ -128,11 +129,11 @@ package struct StatusView: Codable {
         digest: String, stateWritten: UInt64, statePendingRows: Int, spooledClicks: Int,
         waitingRequests: Int, consoles: Int, connections: Int, reachablePeers: [UInt64],
         members: [Member], membership: [Membership], isMembershipCommitted: Bool,
-        disk: String? = nil, diskFreeBytes: UInt64? = nil, storageNotes: [String]? = nil,
+        disk: String, diskFreeBytes: UInt64? = nil, storageNotes: [String],
         ready: Bool, reason: String? = nil, logTime: String, publicURL: String,
-        level: UInt32? = nil, newestLevel: UInt32? = nil, erasedThrough: Int64? = nil,
-        lastErasure: Int64? = nil, electionTimeoutMilliseconds: Int64? = nil,
-        clocks: [Clock]? = nil, logTimeSkewMilliseconds: Int64? = nil, clockNotes: [String]? = nil
+        level: UInt32, newestLevel: UInt32, erasedThrough: Int64, lastErasure: Int64,
+        electionTimeoutMilliseconds: Int64, clocks: [Clock], logTimeSkewMilliseconds: Int64? = nil,
+        clockNotes: [String]
     ) {
         self.cluster = cluster
         self.node = node
@@ -233,8 +234,8 @@ package struct PasswordRequest: Codable {
 package struct PasswordAnswer: Codable {
     package var login: String
     package var isAdmin: Bool
-    /// Whether the account still has a second factor; absent in release 0.1.0.
-    package var hasTwoFactor: Bool?
+    /// Whether the account still has a second factor.
+    package var hasTwoFactor: Bool
     package var index: UInt64
     /// The logins that can use a password; absent if this account can.
     package var emergencyAdmins: [String]?

@@ -33,8 +33,6 @@ package protocol BotContext: JobContext {
     var successors: [NodeID] { get }
     /// Whether a member is known to be draining.
     func drains(_ member: NodeID) -> Bool
-    /// A member's free disk space; nil if unknown.
-    func room(of member: NodeID) -> Room?
     /// The status that a peer shared last.
     func sharedStatus(of peer: NodeID) -> SharedStatus?
     /// Lets the peers' next probes see a change of this node's status.

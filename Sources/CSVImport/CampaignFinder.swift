@@ -12,13 +12,11 @@ struct CampaignFinder: Sendable {
     private let remembered: [String: CampaignLink]
     /// By the key of a name, or by a first line such as `#12`. Nil leaves a campaign out.
     private let chosen: [String: LinkID?]
-    private let isListing: Bool
     private var known: [String: Set<LinkID>] = [:]
     private var found: [API.ImportCampaign] = []
 
     init(_ links: [Link], _ options: SpendImport.Options) {
         finder = LinkFinder(links)
-        isListing = options.listsCampaigns
         remembered = CampaignLink.byKey(options.remembered)
         let pairs = options.campaigns.sorted { $0.key < $1.key }
         chosen = Dictionary(pairs.map { (LinkFinder.key($0.key), $0.value) }) { $1 }
@@ -27,7 +25,7 @@ struct CampaignFinder: Sendable {
     /// The new campaigns, and then those that the project remembers.
     var listed: [API.ImportCampaign] {
         let all = found.filter { !$0.isRemembered } + found.filter(\.isRemembered)
-        return isListing ? Array(all.prefix(CampaignLink.maxChanges)) : []
+        return Array(all.prefix(CampaignLink.maxChanges))
     }
 
     /// The links that a cell can mean.

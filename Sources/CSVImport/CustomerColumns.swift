@@ -99,11 +99,7 @@ struct CustomerColumns: Sendable {
         }
         let chosen = Set(claims.indices.filter { claims[$0] != nil })
         mapRemainingColumns(of: table)
-        if options.storesActivity {
-            claim(.part(.lastActiveAt), Self.activityNames)
-        } else if claims.contains(.part(.lastActiveAt)) {
-            throw .needsLevel
-        }
+        claim(.part(.lastActiveAt), Self.activityNames)
         if options.agents != nil {
             claim(.part(.dedicatedAgent), ["dedicatedagent", "专属客服"])
         } else if claims.contains(.part(.dedicatedAgent)) {

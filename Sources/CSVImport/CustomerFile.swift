@@ -14,8 +14,6 @@ package struct CustomerFile: Sendable {
         package var decimalMark: WrittenAmount.Mark?
         /// Whether a value means opted out, by column and value.
         package var optOutValues: [String: [String: Bool]] = [:]
-        /// Whether the cluster's feature level has imported activity.
-        package var storesActivity = true
         /// Nil unless the project has dedicated agents.
         package var agents: AgentNames?
         /// Days since 1970.

@@ -21,8 +21,6 @@ package struct SpendImport: Sendable {
         package var mapping: [String: String] = [:]
         /// By a campaign's name, or by its first line such as `#12`. Nil gives it no link.
         package var campaigns: [String: LinkID?] = [:]
-        /// False below feature level 6, where no link can be chosen for a campaign.
-        package var listsCampaigns = true
         /// The project's campaigns.
         package var remembered: [CampaignLink] = []
         /// The project's spend before the import.

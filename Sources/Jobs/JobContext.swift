@@ -29,8 +29,8 @@ package protocol JobContext: AnyObject, StateLender {
     var members: [NodeID] { get }
     /// The term in which this node is the active leader; nil if it is not.
     var officeEpoch: UInt64? { get }
-    /// False until a joining node has caught up.
-    var isVoter: Bool { get }
+    /// False until a joining node has caught up, and until an old feature level has been raised.
+    var isServing: Bool { get }
     /// Why the node is not ready; nil if it is.
     var whyNotReady: String? { get }
     /// False while the node refuses writes, because it is overloaded or its disk is full.

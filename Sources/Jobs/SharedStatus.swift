@@ -4,12 +4,11 @@ import Wire
 
 /// Whether a node reaches the Bot API, by its latest probe.
 package enum BotReach: UInt8 {
-    /// The node is not probing, or runs a release that never does.
+    /// The node is not probing.
     case unknown = 0
     case reachable = 1
     case unreachable = 2
     /// A probe is overdue, but the one before did not fail. The route is slow or has just failed.
-    /// Release 0.4.0 reads this as `unknown`.
     case late = 3
 
     /// Whether this is a reason for every node to probe.
@@ -71,7 +70,7 @@ package struct SharedStatus {
     package var isRefusingUpdates = false
     /// See `WebhookCertificates.ownDigest`.
     package var certificateDigest: [UInt8] = []
-    /// Why the node is not ready; empty if it is, or if its release does not say.
+    /// Why the node is not ready; empty if it is.
     package var reason = ""
     package var fault: NodeFault?
     /// See `HealthWatch.certificateExpiry`.
@@ -81,6 +80,8 @@ package struct SharedStatus {
     package var copiesOffSite = false
     /// See `OffSiteWatch.lastSeen`.
     package var offSiteSeenAt: Int64 = 0
+    /// See `LevelRaiser.upgradedAt`.
+    package var upgradedAt: Int64?
 
     /// Whether the node has no lasting trouble, so that a peer may leave its work to it.
     package var canTakeOver: Bool { fault == nil && !isDraining && room != .full }
@@ -123,6 +124,8 @@ extension SharedStatus {
         writer.bool(copiesOffSite)
         writer.zigzag(offSiteSeenAt)
         writer.bool(isBotReachBrief)
+        writer.bool(upgradedAt != nil)
+        if let upgradedAt { writer.zigzag(upgradedAt) }
         return writer.bytes
     }
 
@@ -143,25 +146,19 @@ extension SharedStatus {
                         milliseconds: try reader.zigzag()))
             }
             for _ in 0..<(try reader.count()) { keys.append(try reader.blob()) }
-            if !reader.isAtEnd { isDraining = try reader.bool() }
-            if !reader.isAtEnd {
-                botReach = BotReach(rawValue: try reader.u8()) ?? .unknown
-                isRefusingUpdates = try reader.bool()
-                certificateDigest = try reader.blob()
-            }
-            if !reader.isAtEnd {
-                reason = String(decoding: try reader.blob(), as: UTF8.self)
-                fault = NodeFault(rawValue: try reader.u8())
-                certificateExpiry = try reader.bool() ? try reader.zigzag() : nil
-            }
-            if !reader.isAtEnd {
-                let state = BackupHealth.State(rawValue: try reader.u8()) ?? .unknown
-                backup = BackupHealth(state, newest: try reader.bool() ? try reader.zigzag() : nil)
-            }
-            if !reader.isAtEnd {
-                (copiesOffSite, offSiteSeenAt) = (try reader.bool(), try reader.zigzag())
-                isBotReachBrief = try reader.bool()
-            }
+            isDraining = try reader.bool()
+            botReach = BotReach(rawValue: try reader.u8()) ?? .unknown
+            isRefusingUpdates = try reader.bool()
+            certificateDigest = try reader.blob()
+            reason = String(decoding: try reader.blob(), as: UTF8.self)
+            fault = NodeFault(rawValue: try reader.u8())
+            certificateExpiry = try reader.bool() ? try reader.zigzag() : nil
+            let state = BackupHealth.State(rawValue: try reader.u8()) ?? .unknown
+            backup = BackupHealth(state, newest: try reader.bool() ? try reader.zigzag() : nil)
+            (copiesOffSite, offSiteSeenAt) = (try reader.bool(), try reader.zigzag())
+            isBotReachBrief = try reader.bool()
+            // The status of release 0.6.0 ends here.
+            if !reader.isAtEnd, try reader.bool() { upgradedAt = try reader.zigzag() }
         } catch {
             return nil
         }

@@ -26,6 +26,7 @@ extension Node {
             PrivacySweep(node: self, compaction: compaction, snapshots: snapshots),
             ClockWatch(node: self),
             FirstAdministrator(node: self, pool: workers.passwords),
+            levelRaiser,
             clusterWatch,
             offSite,
             AssignmentCounter(node: self),

@@ -51,7 +51,7 @@ extension Node {
     /// is written even if the leader dies or has removed itself.
     func auditMembers(from old: Configuration, to new: Configuration, at index: LogIndex) {
         let all = old.members + new.members
-        guard state.level.has(.securityAudit), old.voters.contains(configuration.node),
+        guard isLevelServed, old.voters.contains(configuration.node),
             new.contains(configuration.node),
             let id = all.first(where: { old.role(of: $0) != new.role(of: $0) })
                 ?? all.first(where: {

@@ -59,6 +59,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
     private(set) lazy var translator = makeTranslator()
     private(set) lazy var backlog = BacklogWatch(node: self)
     private(set) lazy var clusterWatch = ClusterWatch(node: self)
+    private(set) lazy var levelRaiser = LevelRaiser(node: self)
     private(set) lazy var processMetrics = ProcessMetrics(node: self, pool: workers.disk)
     private(set) lazy var ssoChecks = SSOChecks(
         node: self, client: OpenIDClient(loop: loop, network: host.ssoNetwork))
@@ -89,6 +90,10 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
     /// Whether this node votes: one that joins is promoted only near the tip of the log, and until
     /// then lacks what the others know.
     var isVoter: Bool { isListedAsVoter && !isDirectoryPending }
+    /// Whether the node handles webhooks, clicks and API requests.
+    var isServing: Bool { isVoter && isLevelServed }
+    /// `Replica.isLevelServed`, cached because every request asks.
+    private(set) var isLevelServed = false
     var isListedAsVoter = false
     /// Whether this node's data directory waits to be admitted.
     private(set) var isDirectoryPending = false
@@ -129,12 +134,8 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
         followKeyRotation()
         peers.onUp = { [unowned self] peer in
             metrics.count(.peerConnections)
-            let levels = peers.levels(of: peer)
-            input {
-                $0.linkOpened(
-                    to: peer, newest: levels.newest, answersProbes: levels.answersProbes,
-                    tracksDirectories: levels.tracksDirectories)
-            }
+            let newest = peers.levels(of: peer).newest
+            input { $0.linkOpened(to: peer, newest: newest) }
         }
         peers.onDown = { [unowned self] peer in
             bots.frontDoor.hasPeerLeft = true
@@ -365,6 +366,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
             peers.send(frame, to: peer)
         }
         isDirectoryPending = replica.raft.isPending
+        if !isLevelServed { isLevelServed = replica.isLevelServed }
         if let changed = effects.configurationChanged { follow(changed) }
         if effects.removed { wasRemoved(says: nil) }
         if let change = effects.change { tookRole(change) }
@@ -475,10 +477,10 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
         }
     }
 
-    /// A leader is in office once its epoch has begun.
+    /// A leader is in office once its epoch has begun at a level that this release serves.
     private func followOffice() {
         let isInOffice = role.role == .leader && replica.state.routing.epoch == role.term.rawValue
-        let epoch = isInOffice ? role.term.rawValue : nil
+        let epoch = isInOffice && isLevelServed ? role.term.rawValue : nil
         guard epoch != officeEpoch else { return }
         (officeEpoch, officeChangedAt) = (epoch, loop.now)
         jobs.leadershipChanged()

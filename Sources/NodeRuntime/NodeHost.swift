@@ -87,7 +87,8 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
         let checked = try Preflight(configuration, log)
         listenAddresses = try ListenAddresses(configuration, waitingWith: log)
         // Locked before anything is written: a second process must not change anything in it.
-        directory = try DataDirectory.open(configuration.dataDirectory)
+        directory = try DataDirectory.open(
+            configuration.dataDirectory, keepsNote: configuration.newestLevel == .newest)
         secrets = try checked.commitKey(in: directory)
         for warning in checked.warnings {
             log.warning("startup check warning", ["reason": .text(warning)])

@@ -27,33 +27,26 @@ package struct PeerHandshake {
         package var newest: FeatureLevel
         /// The one in force there, as far as it has applied the log.
         package var inForce: FeatureLevel
-        /// Whether its release answers probes, at any level; 0.1.0 does not.
-        package var answersProbes: Bool
-        /// Whether its release tracks data directories, at any level; 0.3.0 is the first.
-        package var tracksDirectories = true
 
-        package init(
-            newest: FeatureLevel = .first, inForce: FeatureLevel = .first,
-            answersProbes: Bool = true
-        ) {
+        package init(newest: FeatureLevel = .newest, inForce: FeatureLevel = .first) {
             self.newest = newest
             self.inForce = inForce
-            self.answersProbes = answersProbes
         }
 
         fileprivate var encoded: [UInt8] {
             var writer = ByteWriter()
             writer.u32(newest.rawValue)
             writer.u32(inForce.rawValue)
-            writer.bool(answersProbes)
-            writer.bool(tracksDirectories)
+            // Release 0.6.0 reads these as "answers probes" and "tracks data directories".
+            writer.bool(true)
+            writer.bool(true)
             return writer.bytes
         }
     }
 
     /// Keeps a rehearsal apart from the cluster that it copies, whose name and key it has.
     package enum Standing: UInt8 {
-        /// The node has data that is no rehearsal's, or its release knows no rehearsals.
+        /// The node has data that is no rehearsal's.
         case live = 0
         /// It has no data yet, and becomes part of a rehearsal by connecting to one.
         case empty = 1
@@ -80,7 +73,7 @@ package struct PeerHandshake {
         var incarnation: UInt64
         /// Where browsers reach the node.
         var url: Text
-        /// Random bytes, and behind them what an older release takes for more of these.
+        /// Random bytes, followed by the levels and the standing.
         var nonce: [UInt8]
 
         static let magic: [UInt8] = Array("RHSE".utf8)
@@ -165,12 +158,7 @@ extension PeerHandshake.Levels {
     /// Reads what stands behind the random bytes; the first level for what does not.
     fileprivate init(_ bytes: ArraySlice<UInt8>) {
         var reader = ByteReader(Array(bytes))
-        self.init(answersProbes: false)
-        tracksDirectories = false
-        guard let newest = try? reader.u32(), let inForce = try? reader.u32() else { return }
-        self.newest = FeatureLevel(newest)
-        self.inForce = FeatureLevel(inForce)
-        answersProbes = (try? reader.bool()) ?? false
-        tracksDirectories = (try? reader.bool()) ?? false
+        let (newest, inForce) = (try? reader.u32(), try? reader.u32())
+        self.init(newest: FeatureLevel(newest ?? 1), inForce: FeatureLevel(inForce ?? 1))
     }
 }

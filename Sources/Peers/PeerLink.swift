@@ -105,6 +105,9 @@ package final class PeerLink {
     /// itself says so.
     var onOutdated: ((PeerRefusal) -> Void)?
 
+    /// The peer was refused, because its release is older than the previous one.
+    var onTooOld: ((NodeID) -> Void)?
+
     /// The peer has proved that it belongs to a rehearsal. Returns whether this node does by now.
     var onRehearsal: ((PeerLink) -> Bool)?
 
@@ -335,7 +338,6 @@ package final class PeerLink {
         }
         writer.raw(proofs[0])
         writer.raw(ours.encoded())
-        // Release 0.1.0 ignores what follows the hello.
         if proofs.count > 1 { writer.raw(proofs[1]) }
         state = .answered(ours: ours, theirs: theirs)
         sendFrame(writer.bytes)
@@ -404,6 +406,7 @@ package final class PeerLink {
         guard others.inForce <= mine.newest else {
             throw .outdated(knows: mine.newest, needs: others.inForce)
         }
+        guard others.newest >= .oldestServed else { throw .tooOld(theirs.node) }
         guard mine.inForce <= others.newest else {
             throw .outdatedThere(theirs.node, knows: others.newest, needs: mine.inForce)
         }
@@ -427,6 +430,7 @@ package final class PeerLink {
         state = .closed
         // Only now: whoever ends the node for it lets the other end hear why first.
         if let refusal, case .outdated = refusal { onOutdated?(refusal) }
+        if case .tooOld(let node) = refusal { onTooOld?(node) }
         let isSilent = node != nil && reason == .deadline
         let words = isSilent ? "no data received for \(Limits.silence)" : "\(reason)"
         onClosed?(self, node, refusal.map { "\($0)" } ?? words)

@@ -163,6 +163,9 @@ package final class PeerLinks {
     /// What a node that can be reached now says of feature levels.
     package func levels(of node: NodeID) -> PeerHandshake.Levels { open[node]?.levels ?? .init() }
 
+    /// The last node that was refused for its old release, until that node connects.
+    package private(set) var oldPeer: NodeID?
+
     /// Where browsers reach the other nodes that can be reached now, by number.
     package private(set) var urls: [String] = []
 
@@ -285,6 +288,7 @@ package final class PeerLinks {
         link.onFrame = { [unowned self] node, payload in onFrame?(node, payload) }
         link.onRemoved = { [unowned self] in if let dialled { onRemoved?(dialled) } }
         link.onOutdated = { [unowned self] in onOutdated?($0) }
+        link.onTooOld = { [unowned self] in oldPeer = $0 }
         link.onClosed = { [unowned self] link, node, reason in
             closed(link, node, reason)
             guard !isClosing else { return }
@@ -310,6 +314,7 @@ package final class PeerLinks {
         lastURLs[node] = link.url.string
         waits[node] = nil
         complaints.settled(node)
+        if oldPeer == node { oldPeer = nil }
         log.info(
             "peer connected",
             ["peer": .count(node.rawValue), "encrypted": .flag(certificates != nil)])

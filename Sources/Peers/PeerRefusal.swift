@@ -1,3 +1,4 @@
+import Base
 import Raft
 import Wire
 
@@ -39,6 +40,8 @@ package enum PeerRefusal: Error, Hashable, CustomStringConvertible {
     case outdated(knows: FeatureLevel, needs: FeatureLevel)
     /// The cluster is at a feature level that the other node does not know.
     case outdatedThere(NodeID, knows: FeatureLevel, needs: FeatureLevel)
+    /// The other node supports no level that this release serves.
+    case tooOld(NodeID)
 
     package var description: String {
         switch self {
@@ -63,7 +66,7 @@ package enum PeerRefusal: Error, Hashable, CustomStringConvertible {
             "the other node has a different cluster key; copy the same key file to every node"
         case .rehearsal:
             "only one of the two nodes belongs to a rehearsal; a node joins a rehearsal only with "
-                + "an empty data directory and a release that supports rehearsals"
+                + "an empty data directory"
         case .certificate(let uri):
             "the other node's certificate has "
                 + (uri.map { "the name \($0)" } ?? "no single URI name")
@@ -85,10 +88,15 @@ package enum PeerRefusal: Error, Hashable, CustomStringConvertible {
             "the other node sent a corrupt frame; closing the connection"
         case .outdated(let knows, let needs):
             "the cluster is at feature level \(needs), but this node supports levels up to "
-                + "\(knows); run a newer release on this node"
+                + "\(knows); "
+                + (needs <= .newest ? "remove `newestLevel`" : "run a newer release on this node")
         case .outdatedThere(let node, let knows, let needs):
             "node \(node) supports feature levels up to \(knows), but the cluster is at level "
                 + "\(needs); run a newer release on that node"
+        case .tooOld(let node):
+            "node \(node) is older than release 0.6.0, or has a `newestLevel` below "
+                + "\(FeatureLevel.oldestServed); upgrade every node to 0.6.0 first, which needs no "
+                + "downtime, or stop all nodes, install \(Roundhouse.version) and start them"
         }
     }
 }

@@ -47,7 +47,7 @@ public struct Message: Hashable, Sendable {
         /// of entry `index` excludes you. The answer to a candidate that does not know it.
         case removed(index: LogIndex)
         /// The follower reported more entries than the leader has; `last` is the leader's last
-        /// index. Releases before 0.3.0 cannot decode it.
+        /// index.
         case logEnds(last: LogIndex)
     }
 

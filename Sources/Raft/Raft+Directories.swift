@@ -9,10 +9,9 @@ extension Raft {
     /// What a peer last reported about its own directory.
     struct Claim: Sendable {
         let peer: NodeID
-        /// Nil for a release that does not track directories.
-        var directory: UInt64?
-        var isPending = false
-        var isBlank = false
+        let directory: UInt64
+        let isPending: Bool
+        let isBlank: Bool
         /// Whether `DirectoryEvent.peerRejoins` was reported and has not ended.
         var isRejoining = false
     }
@@ -28,8 +27,8 @@ extension Raft {
     /// Whether a member's votes and acknowledgements count, as far as this node knows.
     public func counts(_ member: NodeID) -> Bool {
         if member == id { return !isPending }
-        guard let claim = claim(of: member), let directory = claim.directory else { return true }
-        return !claim.isPending && directory == directories?[member]?.directory
+        guard let claim = claim(of: member) else { return true }
+        return !claim.isPending && claim.directory == directories?[member]?.directory
     }
 
     /// The founders that a first start still waits for; nil if this is not a first start, or not
@@ -41,28 +40,21 @@ extension Raft {
 
     private func claim(of peer: NodeID) -> Claim? { claims.first { $0.peer == peer } }
 
-    /// Whether a peer runs a release that counts every acknowledgement and admits nobody.
-    func ignoresDirectories(_ peer: NodeID) -> Bool { claim(of: peer)?.directory == nil }
-
     // MARK: Reports
 
-    /// A frame came from a peer with this report, or without one from an earlier release. Returns
-    /// false if the frame's messages must be dropped, because its directory was replaced.
-    public mutating func directoriesReported(_ report: DirectoryReport?, by peer: NodeID) -> Bool {
+    /// A frame came from a peer with this report. Returns false if the frame's messages must be
+    /// dropped, because its directory was replaced.
+    public mutating func directoriesReported(_ report: DirectoryReport, by peer: NodeID) -> Bool {
         guard fenced == nil, directories != nil, !committedConfiguration.excludes(peer) else {
             return true
         }
-        var claim = Claim(peer: peer)
         let wasKnown = directories?[peer] != nil
-        if let report {
-            for admission in report.directories.admissions { merge(admission, from: peer) }
-            claim.directory = report.directories.directory(ofOwner: peer)
-            claim.isPending = report.directories.pending != nil
-            claim.isBlank = report.isBlank
-            guard claim.isPending || claim.directory == directories?[peer]?.directory else {
-                return false
-            }
-        }
+        for admission in report.directories.admissions { merge(admission, from: peer) }
+        guard let directory = report.directories.directory(ofOwner: peer) else { return false }
+        var claim = Claim(
+            peer: peer, directory: directory, isPending: report.directories.pending != nil,
+            isBlank: report.isBlank)
+        guard claim.isPending || directory == directories?[peer]?.directory else { return false }
         let at = claims.firstIndex { $0.peer == peer }
         let earlier = at.map { claims[$0] }
         claim.isRejoining =
@@ -141,8 +133,7 @@ extension Raft {
 
     /// Whether this node is a founder and nobody is known to have seen a term.
     private var mayBeFirstStart: Bool {
-        term == .zero && configuration.voters.contains(id)
-            && claims.allSatisfy { $0.isBlank || $0.directory == nil }
+        term == .zero && configuration.voters.contains(id) && claims.allSatisfy(\.isBlank)
     }
 
     private func hasFounded(_ founder: NodeID) -> Bool {
@@ -187,19 +178,11 @@ extension Raft {
         }
         guard let leader else { return }
         let stored = min(commit, log.durable)
-        if ignoresDirectories(leader) {
-            // That leader promotes a learner without asking, and may then need its vote.
-            guard configuration.learners.contains(id) || log.term(at: stored) == term else {
-                return
-            }
-            admitSelf()
-        } else {
-            guard let admission = directories?[id], admission.directory == directories?.pending,
-                admission.position.term == term, stored >= admission.position.index
-            else { return }
-            directories?.pending = nil
-            directoriesChanged()
-        }
+        guard let admission = directories?[id], admission.directory == directories?.pending,
+            admission.position.term == term, stored >= admission.position.index
+        else { return }
+        directories?.pending = nil
+        directoriesChanged()
         // The old directory may have voted for the leader.
         votedFor = votedFor ?? leader
         if hasReportedPending { directoryEvents.append(.admitted) }
@@ -211,11 +194,11 @@ extension Raft {
     /// valid, in case it was only unmounted.
     private mutating func admitPendingPeers() {
         for claim in claims where claim.isPending {
-            guard let directory = claim.directory, let at = progressIndex(of: claim.peer),
-                progress[at].leaving == nil, isNearlyCaughtUp(at), hasCommittedInTerm,
-                transfer == nil, hasLivingMajority(configuration)
+            guard let at = progressIndex(of: claim.peer), progress[at].leaving == nil,
+                isNearlyCaughtUp(at), hasCommittedInTerm, transfer == nil,
+                hasLivingMajority(configuration)
             else { continue }
-            let known = directories?[claim.peer]
+            let (directory, known) = (claim.directory, directories?[claim.peer])
             guard known?.directory != directory || known?.position.term != term else { continue }
             let position = LogPosition(index: log.last.index.next, term: term)
             log.append(Entry(index: position.index, term: term, kind: .noop, payload: []))

@@ -79,7 +79,7 @@ extension Raft {
     mutating func heartbeatReceived(commit told: LogIndex, match known: LogIndex, round: UInt64) {
         // The leader tells of nothing that was not durable here before.
         if max(told, known) > log.last.index {
-            guard let leader, !ignoresDirectories(leader) else {
+            guard let leader, directories != nil else {
                 fenced = .leaderRemembersMore(remembered: max(told, known), last: log.last.index)
                 return
             }

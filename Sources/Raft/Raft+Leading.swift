@@ -138,7 +138,7 @@ extension Raft {
     /// term had an earlier leader, or when the entries that differ have left its memory.
     private mutating func isInLog(_ index: LogIndex, reportedBy peer: NodeID) -> Bool {
         if index <= log.last.index { return true }
-        if !ignoresDirectories(peer) { send(.logEnds(last: log.last.index), to: peer) }
+        send(.logEnds(last: log.last.index), to: peer)
         return false
     }
 

@@ -124,7 +124,7 @@ public struct StoredLog: Sendable {
     public var tail: [Entry]
     /// The newest configuration in the log at or before `last`, if any entry carries one.
     public var configuration: (index: LogIndex, configuration: Configuration)?
-    /// The members' data directories. Nil turns their tracking off, as in releases before 0.3.0.
+    /// The members' data directories. Nil turns their tracking off.
     public var directories: Directories?
     /// A stored log of these parts.
     public init(

@@ -113,8 +113,7 @@ extension Replica {
         guard raft.missingFounders != nil else { return founderProbeDeadline = nil }
         if let deadline = founderProbeDeadline {
             guard deadline <= now else { return }
-            for peer in raft.configuration.voters
-            where peer != id && !probes.contains(peer) && !peersWithoutDirectories.contains(peer) {
+            for peer in raft.configuration.voters where peer != id && !probes.contains(peer) {
                 outgoing.append((peer, .probe(token: PeerProbes.token(at: now))))
             }
         }

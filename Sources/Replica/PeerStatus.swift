@@ -18,11 +18,8 @@ public struct PeerStatus: Sendable {
 }
 
 extension Replica {
-    /// Nil if the peer is unreachable or runs release 0.1.0, which does not answer probes.
+    /// Nil if the peer is unreachable.
     public func status(of peer: NodeID) -> PeerStatus? {
         probes.peers.first { $0.id == peer }?.status
     }
-
-    /// A peer's disk state from heartbeats, which pass only between the leader and a follower.
-    public func room(of peer: NodeID) -> Room? { peerRooms[peer] }
 }

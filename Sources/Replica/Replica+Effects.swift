@@ -79,7 +79,7 @@ extension Replica {
             guard forwardNotBefore == nil, !isSuspended, forwardFrom < pending.next else {
                 return false
             }
-            return raft.role != .leader && raft.leader != nil && !waitsForCompany
+            return raft.role != .leader && raft.leader != nil && isLevelServed && !waitsForCompany
         }
     }
 
@@ -214,15 +214,13 @@ extension Replica {
             if let at = frames.firstIndex(where: { $0.to == peer }) { return at }
             let number = frameNumbers.next(to: peer)
             frames.append((peer, FrameWriter(incarnation: incarnation, number: number)))
-            if let report, !peersWithoutDirectories.contains(peer) {
+            if let report {
                 frames[frames.count - 1].writer.add(.directories(report), sharing: &batch)
             }
             return frames.count - 1
         }
         if isNews {
-            for peer in probes.peers where !peersWithoutDirectories.contains(peer.id) {
-                _ = frame(to: peer.id)
-            }
+            for peer in probes.peers { _ = frame(to: peer.id) }
         }
         for message in messages {
             let at = frame(to: message.to)

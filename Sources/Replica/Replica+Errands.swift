@@ -46,16 +46,10 @@ extension Replica {
             errands.all[at].asks += 1
             errands.all[at].notBefore = now.advanced(by: limits.errandResend + commitLatency)
             if errands.all[at].office == nil { errands.all[at].office = office }
-            if case .membership(.update) = errand, !state.routing.level.has(.memberAddresses) {
-                // Release 0.1.0 can read neither the request nor the resulting entry.
-                errandRefused(id, .needsLevel)
-            } else if leader == self.id {
+            if leader == self.id {
                 if case .refused(let why) = begin(errand) { errandRefused(id, why) }
-            } else if case .raise = errand, newestLevels[leader] == .first {
-                // Its release does not even know the question.
-                errandRefused(id, .memberTooOld)
             } else if case .syncClock = errand, !probes.contains(leader) {
-                errandRefused(id, newestLevels[leader] == nil ? nil : .memberTooOld)
+                errandRefused(id, nil)
             } else {
                 outgoing.append((leader, .ask(client: incarnation, id: id, errand)))
             }

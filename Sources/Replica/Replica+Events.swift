@@ -37,9 +37,9 @@ extension Replica {
             var reader = try FrameReader(frame, from: peer, to: id)
             let isNews = frameNumbers.isNews(reader.incarnation, reader.number, from: peer)
             guard let first = try reader.next() else { return }
-            let report: DirectoryReport? =
-                if case .directories(let own) = first { own } else { nil }
-            guard raft.directoriesReported(report, by: peer) else { return }
+            if case .directories(let report) = first, !raft.directoriesReported(report, by: peer) {
+                return
+            }
             received(first, from: peer, isNews: isNews)
             while let message = try reader.next() {
                 received(message, from: peer, isNews: isNews)
@@ -93,16 +93,10 @@ extension Replica {
         }
     }
 
-    /// The link to a peer opened, which applies feature levels up to `newest`. Release 0.1.0 does
-    /// not answer probes, and releases before 0.3.0 do not track data directories.
-    public mutating func linkOpened(
-        to peer: NodeID, newest: FeatureLevel = .first, answersProbes: Bool = false,
-        tracksDirectories: Bool = false
-    ) {
+    /// The link to a peer opened, which applies feature levels up to `newest`.
+    public mutating func linkOpened(to peer: NodeID, newest: FeatureLevel) {
         guard failure == nil else { return }
-        peersWithoutDirectories.removeAll { $0 == peer }
-        if !tracksDirectories { peersWithoutDirectories.append(peer) }
-        if answersProbes { probes.add(peer) }
+        probes.add(peer)
         newestLevels[peer] = newest
         raft.linkOpened(to: peer)
         if raft.leader == peer { startOver() }
@@ -186,7 +180,7 @@ extension Replica {
     ) {
         if case .raiseLevel = command { preconditionFailure("asked for by `raiseRequested`") }
         if case .resetTime = command { preconditionFailure("asked for by `clockSyncRequested`") }
-        guard command.isTaken(at: state.routing.level) else {
+        guard command.isTaken(at: max(state.routing.level, .oldestServed)) else {
             answers.append((request, .refused(.needsLevel)))
             return
         }

@@ -20,7 +20,7 @@ extension Replica {
 
     /// Begins a raise at the leader.
     mutating func beginRaise(to target: FeatureLevel) -> Begun {
-        guard hasAppliedOwnEpoch else { return .refused(nil) }
+        guard hasAppliedOwnEpoch, isLevelServed else { return .refused(nil) }
         guard target > state.routing.level, raisedIndex <= mark.index else { return .underWay }
         guard target <= limits.newestLevel else { return .refused(.unknownLevel) }
         guard isAppliedEverywhere(target) else { return .refused(.memberTooOld) }
@@ -39,17 +39,25 @@ extension Replica {
         raft.role == .leader && state.routing.epoch == raft.term.rawValue
     }
 
-    /// A new cluster that nobody uses yet begins with the newest level that all members know: there
-    /// is nothing to go back to. Nil if no such raise is due.
+    /// The level to which a leader raises a cluster that is too old to be served; nil if no such
+    /// raise is due. Every node that can connect supports `oldestServed`, so a quorum is enough.
+    ///
+    /// A new cluster that nobody uses yet has nothing to roll back to, and begins with the newest
+    /// level that all members are known to support.
     var startingLevel: FeatureLevel? {
         mutating get {
-            guard state.routing.level == .first, state.routing.isUnused, hasAppliedOwnEpoch,
-                !isSuspended, !raft.isTransferring, raisedIndex <= mark.index
+            guard !isLevelServed, hasAppliedOwnEpoch, !isSuspended, !raft.isTransferring,
+                raisedIndex <= mark.index
             else { return nil }
+            guard state.routing.level == .first, state.routing.isUnused else {
+                return .oldestServed
+            }
             // A leader that is being removed is no member, but must apply the entry too.
-            let members = raft.configuration.members.map { newestLevel(of: $0) ?? .first }
-            let shared = members.reduce(limits.newestLevel, min)
-            return shared == .first ? nil : shared
+            let members = raft.configuration.members.map { newestLevel(of: $0) ?? .oldestServed }
+            return members.reduce(limits.newestLevel, min)
         }
     }
+
+    /// Whether the cluster has reached `oldestServed`. Until then, this node's commands wait.
+    public var isLevelServed: Bool { mutating get { state.routing.level >= .oldestServed } }
 }

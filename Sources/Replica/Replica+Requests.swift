@@ -9,8 +9,8 @@ extension Replica {
         forwardFrom = max(forwardFrom, pending.base)
         guard !isSuspended, forwardNotBefore == nil else { return }
         if raft.role == .leader {
-            if !raft.isTransferring { proposePending() }
-        } else if let leader = raft.leader {
+            if !raft.isTransferring, isLevelServed { proposePending() }
+        } else if let leader = raft.leader, isLevelServed {
             forwardPending(to: leader)
         }
         askForReads()

@@ -110,20 +110,8 @@ extension Replica {
             let start = agreement.majority?.earliest.time(at: now) ?? wall
             clock = LogClock(last: start, now: now)
         }
-        if agreement.majority == nil, !agreement.isCurrent { catchUpBesideOldRelease() }
         agreement.isCurrent = true
         compareClocks()
-    }
-
-    /// Release 0.1.0 does not report its clock. Until a majority is upgraded, a new leader skips
-    /// idle time as a single voter does.
-    private mutating func catchUpBesideOldRelease() {
-        let gap = wall.milliseconds - logTime.milliseconds
-        guard newestLevels.count > probes.peers.count, gap > 0,
-            .milliseconds(gap) <= limits.clockJump
-        else { return }
-        clock = LogClock(last: wall, now: now)
-        agreement.unwitnessedJump = (gap, now)
     }
 
     /// A follower's log clock follows the times that the leader stamps.
@@ -164,14 +152,13 @@ extension Replica {
 
     /// As leader: sets log time to the majority's time, and commits an entry that carries it.
     mutating func beginClockSync() -> Begun {
-        guard hasAppliedOwnEpoch, !raft.isTransferring else { return .refused(nil) }
+        guard hasAppliedOwnEpoch, isLevelServed, !raft.isTransferring else { return .refused(nil) }
         guard let majority = agreement.majority, majority.isNarrow else {
             return .refused(.clocksDisagree)
         }
         let time = majority.earliest.time(at: now)
         let isAhead = majority.distance(of: logTime, at: now) > ClockReport.toleranceMilliseconds
         let command: Command = isAhead ? .resetTime : .advance
-        guard command.isTaken(at: state.routing.level) else { return .refused(.needsLevel) }
         let before = (clock, stampedTime)
         if isAhead { (clock, stampedTime) = (LogClock(last: time, now: now), time) }
         clock.raise(to: time, now: now, towards: majority)

@@ -52,8 +52,6 @@ public struct Replica: Sendable {
     /// The highest level that each peer with a link applies, as its handshake told.
     package var newestLevels: [NodeID: FeatureLevel] = [:]
 
-    /// Peers whose release cannot read a `DirectoryReport`, as their last handshake told.
-    package var peersWithoutDirectories: [NodeID] = []
     /// The report of the last turn.
     var lastDirectoryReport: DirectoryReport?
 

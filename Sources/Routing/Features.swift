@@ -759,10 +759,9 @@ extension RoutingState {
 // MARK: The console's navigation
 
 extension RoutingState {
-    /// Nil below level 5, which cannot store the switches. It reads no sessions.
-    public func visibleFeatures(of project: Project) -> VisibleFeatures? {
-        guard level.has(.featureSwitches) else { return nil }
-        return VisibleFeatures(
+    /// It reads no sessions.
+    public func visibleFeatures(of project: Project) -> VisibleFeatures {
+        VisibleFeatures(
             of: project, inUse: OptionalFeature.allCases.filter { isUsed($0, by: project) })
     }
 

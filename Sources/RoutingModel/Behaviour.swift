@@ -10,9 +10,6 @@ public struct Behaviour: Sendable {
     public let level: FeatureLevel
 
     @inlinable init(_ level: FeatureLevel) { self.level = level }
-
-    /// The last level that lacks the behaviour.
-    @inlinable public var levelBefore: FeatureLevel { FeatureLevel(level.rawValue - 1) }
 }
 
 extension FeatureLevel {
@@ -26,28 +23,18 @@ extension FeatureLevel {
 // MARK: Level 2
 
 extension Behaviour {
-    /// The audit log names the API token through which a change was made.
-    @inlinable public static var auditedTokens: Self { Self(.second) }
     /// Changes to the configuration are written to the audit log.
     @inlinable public static var auditLog: Self { Self(.second) }
     /// An answered session is completed after the project's idle time.
     @inlinable public static var autoComplete: Self { Self(.second) }
-    /// A click stores a fingerprint of its visitor.
-    @inlinable public static var clickFingerprints: Self { Self(.second) }
-    /// A reply that may claim a session is refused if the session has changed.
-    @inlinable public static var conditionalReplies: Self { Self(.second) }
     /// A console reports how long it has been hidden, and which assignments it has shown.
     @inlinable public static var consoleActivity: Self { Self(.second) }
     /// Closing an agent's last console counts as a use of the sign-in.
     @inlinable public static var consoleExtendsSignIn: Self { Self(.second) }
-    /// A console gets a ticket with which it can fail over to another node.
-    @inlinable public static var consoleFailover: Self { Self(.second) }
     /// A routing decision records the number of seats and the figures of a rate limit.
     @inlinable public static var decisionLimits: Self { Self(.second) }
     /// A new session inherits the link clicks of the customer's previous session.
     @inlinable public static var earlierTouches: Self { Self(.second) }
-    /// A customer's data can be erased, and the leader runs the erasure and retention job.
-    @inlinable public static var erasure: Self { Self(.second) }
     /// A message that fails after its session has ended is not kept for resending.
     @inlinable public static var failuresEndWithSession: Self { Self(.second) }
     /// A session keeps its language when the customer's Telegram language changes.
@@ -56,8 +43,6 @@ extension Behaviour {
     @inlinable public static var floodLimitForEdits: Self { Self(.second) }
     /// A closed project keeps holding sessions while its new business hours are resolved.
     @inlinable public static var holdWhileHoursResolve: Self { Self(.second) }
-    /// An administrator can invite an agent with a one-time link.
-    @inlinable public static var invitations: Self { Self(.second) }
     /// A late response from Telegram changes an uncertain message to `sent`.
     @inlinable public static var lateConfirmations: Self { Self(.second) }
     /// A link has parameter rules, and a click carries its language, pool and project.
@@ -90,41 +75,23 @@ extension Behaviour {
     @inlinable public static var settingVersions: Self { Self(.second) }
     /// A start token is hidden from the message's text unless it is for another project.
     @inlinable public static var startTokenText: Self { Self(.second) }
-    /// A failed message distinguishes why the customer is unreachable.
-    @inlinable public static var unreachableReasons: Self { Self(.second) }
     /// An update ID that was seen long ago no longer counts as a duplicate.
     @inlinable public static var updateIDExpiry: Self { Self(.second) }
     /// A session stores the ID of its last update, so that a late update can be recognised.
     @inlinable public static var updateOrder: Self { Self(.second) }
-    /// The cluster records which node has each Telegram webhook, and fails the webhook over.
-    @inlinable public static var webhookFailover: Self { Self(.second) }
 }
 
 // MARK: Level 3
 
 extension Behaviour {
-    /// Preferences are stored with the account instead of the browser.
-    @inlinable public static var accountPreferences: Self { Self(.third) }
-    /// Projects, links and agents can be archived and deleted.
-    @inlinable public static var archiving: Self { Self(.third) }
     /// The audit log has a limit for each actor and kind of record instead of one total.
     @inlinable public static var auditShares: Self { Self(.third) }
     /// An automatic message has a size limit after its placeholders are filled in.
     @inlinable public static var automaticMessageLimit: Self { Self(.third) }
-    /// An agent can end all their other sign-ins, and ending a sign-in is audited.
-    @inlinable public static var endingSignIns: Self { Self(.third) }
     /// Stored idempotency keys are limited for each account instead of in total.
     @inlinable public static var idempotencyShares: Self { Self(.third) }
-    /// The cluster key can be rotated.
-    @inlinable public static var keyRotation: Self { Self(.third) }
-    /// A project can use long polling, which is the default without a webhook secret.
-    @inlinable public static var longPolling: Self { Self(.third) }
-    /// `members update` changes an address, and `members add` works when a member has a host name.
-    @inlinable public static var memberAddresses: Self { Self(.third) }
     /// A message keeps its chat topic, origin and quote, and its original time if it is late.
     @inlinable public static var messageContext: Self { Self(.third) }
-    /// A customer's reactions are recorded.
-    @inlinable public static var reactions: Self { Self(.third) }
     /// The audit log shows business hours as days and times, and cuts no character in half.
     @inlinable public static var readableAuditValues: Self { Self(.third) }
     /// The leader registers a changed webhook, and the old secret is valid until Telegram has the
@@ -137,8 +104,6 @@ extension Behaviour {
     @inlinable public static var signInDetails: Self { Self(.third) }
     /// Accounts can use two-factor sign-in.
     @inlinable public static var twoFactor: Self { Self(.third) }
-    /// Simultaneous requests cannot create look-alike logins.
-    @inlinable public static var uniqueLogins: Self { Self(.third) }
     /// A full queue of an outgoing webhook drops an event of the lowest priority first.
     @inlinable public static var webhookPriorities: Self { Self(.third) }
     /// A session's preview stores enough text to end at a whole character.
@@ -158,8 +123,6 @@ extension Behaviour {
     @inlinable public static var broadcasts: Self { Self(.fourth) }
     /// A customer's edit updates the session's preview and can make the session unanswered.
     @inlinable public static var customerEdits: Self { Self(.fourth) }
-    /// A project's customers can be listed and filtered.
-    @inlinable public static var customerLists: Self { Self(.fourth) }
     /// Outgoing webhooks keep a history of their delivery attempts.
     @inlinable public static var deliveryHistory: Self { Self(.fourth) }
     /// An erasure cannot finish while a session still names the customer.
@@ -168,10 +131,6 @@ extension Behaviour {
     @inlinable public static var eviction: Self { Self(.fourth) }
     /// Presses of Roundhouse's own buttons go to their feature, such as a menu or a rating.
     @inlinable public static var featureButtons: Self { Self(.fourth) }
-    /// A node wipes the unused space in its state database once instead of after every start.
-    @inlinable public static var finalPageWipe: Self { Self(.fourth) }
-    /// Requests on sessions and messages are stored with a keyed hash for idempotency.
-    @inlinable public static var keyedRequestHashes: Self { Self(.fourth) }
     /// A note can mention an agent.
     @inlinable public static var mentions: Self { Self(.fourth) }
     /// A project can have a menu.
@@ -180,8 +139,6 @@ extension Behaviour {
     @inlinable public static var orphanedClickRetention: Self { Self(.fourth) }
     /// A customer gets the out-of-hours message once per closed period, also in an open session.
     @inlinable public static var outOfHoursInOpenSessions: Self { Self(.fourth) }
-    /// A contact card records whether it is the sender's own.
-    @inlinable public static var ownContact: Self { Self(.fourth) }
     /// An agent can be available on their phone.
     @inlinable public static var phoneAvailability: Self { Self(.fourth) }
     /// A session's preview follows changes to the message that it shows.
@@ -190,8 +147,6 @@ extension Behaviour {
     @inlinable public static var pushNotifications: Self { Self(.fourth) }
     /// A customer's wait is measured in business time against the project's reply target.
     @inlinable public static var replyTarget: Self { Self(.fourth) }
-    /// A request can be cancelled, so that a reply discarded after a failover cannot arrive later.
-    @inlinable public static var requestCancellation: Self { Self(.fourth) }
     /// Retention keeps totals of the deleted sessions and clicks for reports.
     @inlinable public static var retentionTotals: Self { Self(.fourth) }
     /// One command sends every kind of reply, including an album or a file with a quote.
@@ -200,14 +155,8 @@ extension Behaviour {
     @inlinable public static var snoozing: Self { Self(.fourth) }
     /// A session becomes unanswered again if its answer fails or is deleted.
     @inlinable public static var standingAnswers: Self { Self(.fourth) }
-    /// A link's code works as the `start` parameter of a Telegram URL.
-    @inlinable public static var startCodes: Self { Self(.fourth) }
     /// A project can store files, for example for canned replies.
     @inlinable public static var storedFiles: Self { Self(.fourth) }
-    /// Payment and refund messages from Telegram can be recorded as outcomes.
-    @inlinable public static var telegramPayments: Self { Self(.fourth) }
-    /// Resolved business hours name their `tzdata` edition, and a newer edition replaces them.
-    @inlinable public static var timeZoneEditions: Self { Self(.fourth) }
     /// An account that an API token sets up is marked as token-managed.
     @inlinable public static var tokenManagedAccounts: Self { Self(.fourth) }
     /// Messages and replies can be translated.
@@ -216,15 +165,11 @@ extension Behaviour {
     @inlinable public static var uniqueBots: Self { Self(.fourth) }
     /// Simultaneous requests cannot create look-alike link codes.
     @inlinable public static var uniqueLinkCodes: Self { Self(.fourth) }
-    /// Moderation can check outgoing texts for wallet addresses.
-    @inlinable public static var walletRule: Self { Self(.fourth) }
 }
 
 // MARK: Level 5
 
 extension Behaviour {
-    /// Ad spend can be imported.
-    @inlinable public static var adSpend: Self { Self(.fifth) }
     /// A bot program's button for a person works in a handover and after the program is turned off.
     @inlinable public static var agentButtonWithoutProgram: Self { Self(.fifth) }
     /// A click from before the attribution window cannot take the credit from one within it.
@@ -233,14 +178,10 @@ extension Behaviour {
     @inlinable public static var backlogErasure: Self { Self(.fifth) }
     /// The copy of a broadcast in a session's history names its file.
     @inlinable public static var broadcastFileNames: Self { Self(.fifth) }
-    /// A reply to a broadcast's message counts as the answer to that broadcast.
-    @inlinable public static var broadcastReplies: Self { Self(.fifth) }
     /// A broadcast skips people who are known only from a bot program's messages.
     @inlinable public static var broadcastsSkipBotOnly: Self { Self(.fifth) }
     /// A broadcast reaches customers without restoring their evicted sessions.
     @inlinable public static var broadcastsWithoutRestore: Self { Self(.fifth) }
-    /// Agents can sign in through OpenID Connect.
-    @inlinable public static var companySignIn: Self { Self(.fifth) }
     /// Erasure covers a person's data in Business chats and groups.
     @inlinable public static var connectedChatErasure: Self { Self(.fifth) }
     /// A project can serve Business accounts and client groups.
@@ -254,12 +195,6 @@ extension Behaviour {
     @inlinable public static var conversionResending: Self { Self(.fifth) }
     /// Meta gets only one Purchase for a corrected sale.
     @inlinable public static var correctedConversions: Self { Self(.fifth) }
-    /// Many customers can be changed at once.
-    @inlinable public static var customerActions: Self { Self(.fifth) }
-    /// Customers can be imported.
-    @inlinable public static var customerImport: Self { Self(.fifth) }
-    /// A damaged session can be rebuilt, and its updates are parked until then.
-    @inlinable public static var damagedSessionRecovery: Self { Self(.fifth) }
     /// A menu follows a customer's edit of their last answer.
     @inlinable public static var editedMenuAnswers: Self { Self(.fifth) }
     /// A session gets a checksum when it is evicted.
@@ -304,10 +239,6 @@ extension Behaviour {
     @inlinable public static var paymentsAwaitProgram: Self { Self(.fifth) }
     /// A placeholder can have a fallback text.
     @inlinable public static var placeholderFallbacks: Self { Self(.fifth) }
-    /// A button press carries the customer's name and language.
-    @inlinable public static var presserDetails: Self { Self(.fifth) }
-    /// Without a bot program, a press of its button outside a private chat reaches no session.
-    @inlinable public static var pressesOutsidePrivateChats: Self { Self(.fifth) }
     /// The values of removed customer fields and tags are deleted from every file.
     @inlinable public static var profilePurge: Self { Self(.fifth) }
     /// A bot program gets no presses, edits, Mini App data or inline queries of blocked or limited
@@ -329,14 +260,10 @@ extension Behaviour {
     @inlinable public static var refusedCalls: Self { Self(.fifth) }
     /// A bot program's request for a person is recorded if an agent already has the chat.
     @inlinable public static var repeatedHandoverRequests: Self { Self(.fifth) }
-    /// A session stores its reply language.
-    @inlinable public static var replyLanguages: Self { Self(.fifth) }
     /// Resending a reply does not answer what the customer has since written to the bot.
     @inlinable public static var resendKeepsBotSession: Self { Self(.fifth) }
     /// Completing or snoozing a session can be refused if the agent has not seen its last message.
     @inlinable public static var seenCondition: Self { Self(.fifth) }
-    /// The cluster records the updates that a bot program skips with a negative offset.
-    @inlinable public static var skippedProgramUpdates: Self { Self(.fifth) }
     /// Agents can link their Telegram accounts.
     @inlinable public static var staffAccounts: Self { Self(.fifth) }
     /// An outcome keeps the attribution window with which it was recorded.
@@ -351,8 +278,6 @@ extension Behaviour {
     @inlinable public static var timeResetBeforeTimers: Self { Self(.fifth) }
     /// A reply that did not arrive puts its session in the **Undelivered** list.
     @inlinable public static var undeliveredList: Self { Self(.fifth) }
-    /// A repeated `/start CODE__ID` counts as one click.
-    @inlinable public static var uniqueClickIDs: Self { Self(.fifth) }
     /// A conversation cannot end in a menu if it has a message that a person must read.
     @inlinable public static var unreadMenuMessages: Self { Self(.fifth) }
     /// A session that a visible console fails to show gets the countdown for phones.
@@ -378,30 +303,18 @@ extension Behaviour {
     @inlinable public static var attributionFallbacks: Self { Self(.sixth) }
     /// A broadcast that is too long shortens the customer's name instead of its own end.
     @inlinable public static var broadcastNameShortening: Self { Self(.sixth) }
-    /// An import of ad spend can choose and remember the links of campaigns.
-    @inlinable public static var campaignLinks: Self { Self(.sixth) }
     /// Consoles are notified when a connected chat's tags change.
     @inlinable public static var chatTagUpdates: Self { Self(.sixth) }
     /// An outcome has the time when it happened, and is credited as of that time.
     @inlinable public static var datedOutcomes: Self { Self(.sixth) }
-    /// The deletion of a Business message also applies if it arrives before the message.
-    @inlinable public static var earlyDeletions: Self { Self(.sixth) }
     /// Erasure looks for all of a person's known names in groups and in waiting updates.
     @inlinable public static var erasureByKnownNames: Self { Self(.sixth) }
-    /// Every node learns that a message must be resent without its formatting.
-    @inlinable public static var formattingFallback: Self { Self(.sixth) }
     /// A payment opens a new session if the open one has reached its limit of outcomes.
     @inlinable public static var fullSessionPayments: Self { Self(.sixth) }
     /// A group's new session takes the previous session's language only if it has none.
     @inlinable public static var groupSessionLanguage: Self { Self(.sixth) }
     /// Open sessions follow the renaming of their group or topic.
     @inlinable public static var groupSessionNames: Self { Self(.sixth) }
-    /// An import can set a customer's last activity.
-    @inlinable public static var importedActivity: Self { Self(.sixth) }
-    /// An import does not bring back a customer who is erased while it runs.
-    @inlinable public static var importErasureCheck: Self { Self(.sixth) }
-    /// A stored idempotency key identifies its route and the cluster key that hashed it.
-    @inlinable public static var labelledRequestKeys: Self { Self(.sixth) }
     /// A session's detected language is discarded when the messages behind it change.
     @inlinable public static var languageRedetection: Self { Self(.sixth) }
     /// Erasure also covers a click that is still waiting in a node's spool.
@@ -423,10 +336,6 @@ extension Behaviour {
     @inlinable public static var ownSignInRenewal: Self { Self(.sixth) }
     /// An outcome records that it was reported to a tracker without net amounts.
     @inlinable public static var postbackMarks: Self { Self(.sixth) }
-    /// Erasure finds quoted and forwarded contact cards, stories and hidden senders in groups.
-    @inlinable public static var quotedPersonErasure: Self { Self(.sixth) }
-    /// A message stores the beginning of the text that it replies to, and a digest of its file.
-    @inlinable public static var quotedTexts: Self { Self(.sixth) }
     /// A refund counts under **(no link)** until its transaction ID has a sale.
     @inlinable public static var refundsFollowSale: Self { Self(.sixth) }
     /// `/stop` and a menu's request for a person are accepted beyond `messagesPerMinute`.
@@ -435,8 +344,6 @@ extension Behaviour {
     @inlinable public static var securityAudit: Self { Self(.sixth) }
     /// A session has the time of its last change, so that a program can poll for changed sessions.
     @inlinable public static var sessionChangeTimes: Self { Self(.sixth) }
-    /// A team member's stored Telegram username follows their messages.
-    @inlinable public static var staffUsernames: Self { Self(.sixth) }
     /// A team member's message in Telegram is an answer only if it has content for the customer.
     @inlinable public static var telegramAnswerRule: Self { Self(.sixth) }
     /// An update about a topic shows that the topic was not deleted after all.
@@ -457,12 +364,6 @@ extension Behaviour {
 // MARK: Level 7
 
 extension Behaviour {
-    /// An account can keep canned replies of its own.
-    @inlinable public static var personalReplies: Self { Self(.seventh) }
-    /// A manager can test a project's bot with a round trip through Telegram.
-    @inlinable public static var botTests: Self { Self(.seventh) }
-    /// The cluster records why a bot cannot receive or send, so that every console can show it.
-    @inlinable public static var botProblems: Self { Self(.seventh) }
     /// A reply in a private chat records until when Telegram's rate limit holds it.
     @inlinable public static var heldPrivateReplies: Self { Self(.seventh) }
     /// A block or a refused message that reaches the cluster late does not override the customer's

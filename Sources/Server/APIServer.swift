@@ -55,8 +55,7 @@ package final class APIServer: NodeDelegate {
         let ssoSettings = SSOSettingsHandlers(context: context, flow: ssoFlow)
         let account = OwnAccountHandlers(context: context)
         let agents = AgentHandlers(context: context, passwords: passwords)
-        let projects = ProjectHandlers(
-            context: context, hours: services.hours, intake: services.intake)
+        let projects = ProjectHandlers(context: context, hours: services.hours)
         let intake = IntakeHandlers(
             context: context, webhooks: services.webhooks, frontDoor: services.frontDoor,
             intake: services.intake)
@@ -141,7 +140,7 @@ package final class APIServer: NodeDelegate {
     package func route(_ exchange: Exchange) {
         let request = exchange.request
         if request.isBotAPICall { return botAPI.serveProgram(exchange) }
-        guard node.isVoter || !needsWholeState(request) else {
+        guard node.isServing || !needsWholeState(request) else {
             if !context.admitGuest(exchange) { context.refuse(exchange, .joining) }
             return
         }

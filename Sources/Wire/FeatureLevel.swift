@@ -1,8 +1,8 @@
 /// What the whole cluster does alike: which commands `apply` takes, what it does with them, and how
 /// rows look. Replicated, raised by a command, never lowered.
 ///
-/// A release knows every level up to `newest`. At a lower level it does what the releases of that
-/// level did, to the byte: nodes of two releases stay equal until the level is raised.
+/// A release applies the entries of every level up to `newest` exactly as that level's release did,
+/// but serves only from `oldestServed` on.
 /// `Behaviour` in RoutingModel names what each level introduced.
 public struct FeatureLevel: RawRepresentable, Hashable, Comparable, Sendable {
     /// The number, from 1 on.
@@ -26,8 +26,12 @@ public struct FeatureLevel: RawRepresentable, Hashable, Comparable, Sendable {
     @inlinable public static var sixth: FeatureLevel { FeatureLevel(6) }
     /// The format of release 0.6.0.
     @inlinable public static var seventh: FeatureLevel { FeatureLevel(7) }
+    /// The format of release 0.7.0.
+    @inlinable public static var eighth: FeatureLevel { FeatureLevel(8) }
     /// The highest level that this release applies.
-    @inlinable public static var newest: FeatureLevel { .seventh }
+    @inlinable public static var newest: FeatureLevel { .eighth }
+    /// The level of the previous release. Lower levels exist only in stored data.
+    @inlinable public static var oldestServed: FeatureLevel { .seventh }
 
     /// The level after this one.
     public var next: FeatureLevel { FeatureLevel(rawValue + 1) }

@@ -27,16 +27,13 @@ import Testing
     }
 
     /// Reconnects all nodes but `isolated` for a few heartbeats.
-    private func reconnect(
-        _ net: inout Network, isolated: Set<NodeID> = [], tracksDirectories: Bool = true
-    ) {
+    private func reconnect(_ net: inout Network, isolated: Set<NodeID> = []) {
         let admissions = net.ids.map {
             Directories.Admission(node: $0, directory: $0.rawValue, position: .zero)
         }
         for own in admissions {
             net.members[own.node]!.directories = Directories(only: own)
             for peer in admissions where peer.node != own.node {
-                guard tracksDirectories || peer.node != keeper else { continue }
                 let report = DirectoryReport(directories: Directories(only: peer), isBlank: false)
                 _ = net.members[own.node]!.directoriesReported(report, by: peer.node)
             }
@@ -82,15 +79,6 @@ import Testing
         reconnect(&net, isolated: [NodeID(2), NodeID(3), NodeID(4)])
         #expect(net.sent.contains { $0.body == .logEnds(last: LogIndex(1)) })
         #expect(net.fences.isEmpty)
-    }
-
-    @Test func `An earlier release is not sent a message that it cannot decode`() {
-        var net = splitHistory()
-        net.elect(2)
-        net.restart(1, applied: LogIndex(6))
-        reconnect(&net, tracksDirectories: false)
-        #expect(net[1].leader == NodeID(2))
-        #expect(!net.sent.contains { if case .logEnds = $0.body { true } else { false } })
     }
 
     @Test func `A follower that holds no more than the leader ignores the message`() {

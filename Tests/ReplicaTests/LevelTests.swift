@@ -7,6 +7,8 @@ import Wire
 
 /// The leader raises the feature level, once every member is known to apply it.
 @Suite struct LevelTests {
+    private let newest = Int64(FeatureLevel.newest.rawValue)
+
     /// Nodes whose releases know levels up to these.
     private func desk(_ newest: [FeatureLevel]) -> Desk {
         var desk = Desk(UInt64(newest.count))
@@ -56,111 +58,84 @@ import Wire
         #expect(levels(desk) == .init(repeating: .newest, count: count))
     }
 
+    @Test func `A quorum raises an old level, and no command enters the log before that`() {
+        var desk = desk([.newest, .newest, .newest])
+        desk.kill(3)
+        for node: UInt64 in 1...2 {
+            desk.submit(.forceOffline(AgentID(1), by: nil), node, at: node)
+        }
+        _ = desk.elect()
+        #expect(levels(desk) == [.oldestServed, .oldestServed, .first])
+        for request: UInt64 in 1...2 {
+            // At the first level, the command would be refused with `needsLevel`.
+            guard case .applied(_, .refused(.notFound)) = desk.answer(request) else {
+                Issue.record("\(String(describing: desk.answer(request)))")
+                return
+            }
+        }
+    }
+
     @Test func `A cluster in use stays at its level until an operator asks`() {
-        var desk = desk([.second, .second, .second])
+        var desk = desk([.newest, .newest, .newest])
         let leader = desk.elect()
         use(&desk, at: leader)
-        for node: UInt64 in 1...3 { connect(node, .second, &desk) }
+        for node: UInt64 in 1...3 { connect(node, .newest, &desk) }
         desk.run(.milliseconds(500))
-        #expect(levels(desk) == [.first, .first, .first])
-        raise(to: .second, 1, at: desk.follower, &desk)
-        #expect(desk.done(1) == 2 && levels(desk) == [.second, .second, .second])
-        raise(to: .second, 2, at: leader, &desk)
-        #expect(desk.done(2) == 2, "asking again does no harm")
-        raise(to: FeatureLevel(9), 3, at: desk.follower, &desk)
+        #expect(levels(desk) == [.oldestServed, .oldestServed, .oldestServed])
+        raise(to: .newest, 1, at: desk.follower, &desk)
+        #expect(desk.done(1) == newest && levels(desk) == [.newest, .newest, .newest])
+        raise(to: .newest, 2, at: leader, &desk)
+        #expect(desk.done(2) == newest, "asking again does no harm")
+        raise(to: FeatureLevel.newest.next, 3, at: desk.follower, &desk)
         #expect(desk.answer(3) == .refused(.unknownLevel))
     }
 
     @Test func `The level is raised only when every member is known to apply it`() {
-        var desk = desk([.second, .second, .second])
+        var desk = desk([.newest, .newest, .newest])
         let leader = desk.elect()
         use(&desk, at: leader)
         let others = desk.ids.map(\.rawValue).filter { $0 != leader }
         let (follower, old) = (others[0], others[1])
-        connect(leader, .second, &desk)
-        connect(follower, .second, &desk)
-        connect(old, .first, &desk)
-        raise(to: .second, 1, at: follower, &desk)
+        connect(leader, .newest, &desk)
+        connect(follower, .newest, &desk)
+        connect(old, .oldestServed, &desk)
+        raise(to: .newest, 1, at: follower, &desk)
         #expect(desk.answer(1) == .refused(.memberTooOld))
         desk[leader].linkClosed(to: NodeID(old))
-        raise(to: .second, 2, at: follower, &desk)
+        raise(to: .newest, 2, at: follower, &desk)
         #expect(desk.answer(2) == .refused(.memberTooOld), "not known is not enough")
-        connect(old, .second, &desk)
-        raise(to: .second, 3, at: follower, &desk)
-        #expect(desk.done(3) == 2 && levels(desk) == [.second, .second, .second])
-    }
-
-    @Test func `A leader without levels is not asked to raise one`() {
-        var desk = desk([.second, .second, .second])
-        let leader = desk.elect()
-        use(&desk, at: leader)
-        connect(leader, .first, &desk)
-        raise(to: .second, 1, at: desk.follower, &desk)
-        #expect(desk.answer(1) == .refused(.memberTooOld))
+        connect(old, .newest, &desk)
+        raise(to: .newest, 3, at: follower, &desk)
+        #expect(desk.done(3) == newest && levels(desk) == [.newest, .newest, .newest])
     }
 
     @Test func `A node that does not know the level stops where it is raised`() {
-        var desk = desk([.second, .second, .second])
+        var desk = desk([.newest, .newest, .newest])
         let leader = desk.elect()
         use(&desk, at: leader)
-        for node: UInt64 in 1...3 { connect(node, .second, &desk) }
+        for node: UInt64 in 1...3 { connect(node, .newest, &desk) }
         let outdated = desk.follower
         let mark = desk[outdated].mark
-        desk[outdated].limits.newestLevel = .first
-        raise(to: .second, 1, at: leader, &desk)
-        #expect(desk.done(1) == 2)
+        desk[outdated].limits.newestLevel = .oldestServed
+        raise(to: .newest, 1, at: leader, &desk)
+        #expect(desk.done(1) == newest)
         let failure = desk.failures[NodeID(outdated)]
-        #expect(failure == .newerLevel(index: mark.index.next, .second))
+        #expect(failure == .newerLevel(index: mark.index.next, .newest))
         #expect(failure?.isNewerRelease == true && desk[outdated].mark == mark)
     }
 
-    @Test func `A command of a later level is refused where it is asked for`() {
-        var desk = desk([.second, .second, .second])
-        let leader = desk.elect()
-        use(&desk, at: leader)
-        let last = desk[leader].status.last
-        let node = desk.follower
-        desk.submit(.forceOffline(AgentID(1), by: nil), 1, at: node)
-        desk.settle()
-        #expect(desk.answer(1) == .refused(.needsLevel) && desk[leader].status.last == last)
-        for node: UInt64 in 1...3 { connect(node, .second, &desk) }
-        raise(to: .second, 2, at: node, &desk)
-        desk.submit(.forceOffline(AgentID(1), by: nil), 3, at: node)
-        desk.run(.milliseconds(50))
-        guard case .applied(_, .refused(.notFound)) = desk.answer(3) else {
-            Issue.record("\(String(describing: desk.answer(3)))")
-            return
-        }
-    }
-
-    @Test func `A command of a later level that is in the log is refused by every node alike`() {
-        var desk = desk([.second, .second, .second])
-        let leader = desk.elect()
-        use(&desk, at: leader)
-        var writer = ByteWriter()
-        Command.forceOffline(AgentID(1), by: nil).encode(into: &writer)
-        let entry = try! desk[leader].raft.proposed(
-            EntryPayload(time: desk[leader].logTime).encoded(command: writer.bytes[...]))
-        desk.run(.milliseconds(100))
-        #expect(desk.failures.isEmpty)
-        for id in desk.ids {
-            #expect(desk.nodes[id]!.mark.index >= entry)
-            #expect(desk.nodes[id]!.mark.digest == desk[leader].mark.digest)
-        }
-    }
-
     @Test func `No peer can have the level raised past the leader's check`() {
-        var desk = desk([.second, .second, .second])
+        var desk = desk([.newest, .newest, .newest])
         let leader = desk.elect()
         use(&desk, at: leader)
         var writer = ByteWriter()
-        Command.raiseLevel(to: .second).encode(into: &writer)
+        Command.raiseLevel(to: .newest).encode(into: &writer)
         desk[leader].forwarded(
             .init(
                 client: 7, settledBelow: 0,
                 commands: [.init(sequence: 1, flags: 0, command: writer.bytes[...])]),
             from: NodeID(desk.follower))
         desk.run(.milliseconds(100))
-        #expect(levels(desk) == [.first, .first, .first])
+        #expect(levels(desk) == [.oldestServed, .oldestServed, .oldestServed])
     }
 }

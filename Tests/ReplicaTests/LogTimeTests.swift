@@ -61,8 +61,8 @@ private let day: Int64 = 86_400_000
     private func connect(_ id: NodeID, _ desk: inout Desk) {
         desk.cut.remove(id)
         for peer in desk.ids where peer != id && !desk.cut.contains(peer) {
-            desk.nodes[id]!.linkOpened(to: peer, newest: .newest, answersProbes: true)
-            desk.nodes[peer]!.linkOpened(to: id, newest: .newest, answersProbes: true)
+            desk.nodes[id]!.linkOpened(to: peer, newest: .newest)
+            desk.nodes[peer]!.linkOpened(to: id, newest: .newest)
         }
     }
 
@@ -135,24 +135,6 @@ private let day: Int64 = 86_400_000
         }
         desk.run(.seconds(2))
         #expect(error(&desk) == 30 * 86_400)
-    }
-
-    @Test(arguments: [(day, 86_400), (40 * day, 0)] as [(Int64, Int64)])
-    func `Beside release 0.1.0 a leader skips only a short idle time`(
-        idle: Int64, skipped: Int64
-    ) throws {
-        var desk = cluster()
-        let (leader, upgraded) = (desk.leader!, desk.follower)
-        try restart(upgraded, skew: idle, &desk)
-        for peer in desk.ids where peer.rawValue != upgraded {
-            desk[upgraded].linkClosed(to: peer)
-            desk[upgraded].linkOpened(to: peer, newest: .second)
-        }
-        desk.run(.milliseconds(100))
-        desk.transfer(to: upgraded, 1, at: leader)
-        desk.run(.milliseconds(100))
-        #expect(desk.leader == upgraded && abs(error(&desk) - skipped) <= 2)
-        #expect(desk[upgraded].retentionTime == nil)
     }
 
     @Test func `Clocks that jump together while the cluster runs only slew it`() {

@@ -6,8 +6,13 @@ import Testing
     private static let tablePath = "Sources/RoutingModel/Behaviour.swift"
     private static let pagePath = "docs/reference/feature-levels.md"
     /// The table, and the code that negotiates levels between nodes.
-    private static let mayCompare: Set = [
-        tablePath, "Sources/Replica/Replica+Errands.swift", "Sources/Replica/Replica+Levels.swift",
+    private static let mayCompare: Set = [tablePath, "Sources/Replica/Replica+Levels.swift"]
+    /// The same as `FeatureLevel.oldestServed`.
+    private static let oldestServed = 7
+    /// The code that applies log entries, and so also those of older levels.
+    private static let stateMachine = [
+        "Sources/Routing", "Sources/Assignment/", "Sources/Replica/ReplicatedState.swift",
+        "Sources/Replica/JournalTape.swift",
     ]
     private static let sources = SourceTree.files("swift").filter { $0.room != nil }
 
@@ -71,11 +76,11 @@ import Testing
         #expect(Self.behaviours(usedIn: code) == ["a", "b", "c", "d", "g"])
     }
 
-    @Test("The reference page lists the table")
+    @Test("The reference page lists the behaviours that an upgrade brings")
     func pageIsCurrent() throws {
         let url = SourceTree.root.appendingPathComponent(Self.pagePath)
         let page = try String(contentsOf: url, encoding: .utf8)
-        let table = try Self.table()
+        let table = try Self.table().filter { $0.level > Self.oldestServed }
         var expected = page.components(separatedBy: "\n## Level ")[0]
         for level in Set(table.map(\.level)).sorted(by: >) {
             expected += "\n## Level \(level)\n\n| Name | Behaviour |\n|---|---|\n"
@@ -90,17 +95,12 @@ import Testing
         }
     }
 
-    /// Level 2 is that of the first release, so no upgrade leads to it.
-    @Test("The upgrade guide links to each level's list")
-    func guideLinksToEachLevel() throws {
-        let guide = try #require(SourceTree.files.first { $0.path == "docs/operating/upgrades.md" })
-        for level in Set(try Self.table().map(\.level)) where level > 2 {
-            let heading = "### What feature level \(level) enables"
-            let section = guide.lines.drop { $0 != heading }.dropFirst()
-                .prefix { !$0.hasPrefix("#") }
-            let link = "feature-levels.md#level-\(level))"
-            if !section.contains(where: { $0.contains(link) }) {
-                Issue.record("\(guide.path) needs a section \"\(heading)\" with a link to \(link)")
+    @Test("Only the state machine asks for the behaviour of a level that every node has")
+    func oldBehavioursStayInTheStateMachine() throws {
+        let old = Set(try Self.table().filter { $0.level <= Self.oldestServed }.map(\.name))
+        for file in Self.sources where !Self.stateMachine.contains(where: file.path.hasPrefix) {
+            for name in Self.behaviours(usedIn: file.code.map(\.text)).intersection(old) {
+                Issue.record("\(file.path) asks for \(name), which every serving node has")
             }
         }
     }

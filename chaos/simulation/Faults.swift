@@ -119,9 +119,9 @@ public struct Faults: Sendable, Hashable, Codable {
     public var diskEvery: Int64 = 0
     /// Mean time between hand-overs that operators ask for; 0 is never.
     public var transferEvery: Int64 = 0
-    /// Mean time between two steps of an upgrade: the founders begin with a release that knows the
-    /// first feature level alone, one after the other is restarted with the newest, and operators
-    /// ask for the raise all the time; 0: all know the newest level from the start.
+    /// Mean time between two steps of an upgrade: the founders begin with the previous release,
+    /// one after the other is restarted with the newest, and operators ask for the raise all the
+    /// time; 0: all know the newest level from the start.
     public var upgradeEvery: Int64 = 0
     /// After the storm a majority alone heals, and must make progress while the rest is frozen.
     public var freezesRest = false

@@ -21,9 +21,7 @@ extension SimulatedCluster {
         } else if fate.happens(permille: 300), let leader {
             member = leader
         }
-        guard ids.contains(member.id), ids.allSatisfy({ members[$0]!.tracksDirectories }) else {
-            return
-        }
+        guard ids.contains(member.id) else { return }
         if action < 2 {
             var copy = member.disk
             copy.crash(lucky: { _ in 0 }, forgets: { _ in 0 })

@@ -37,11 +37,9 @@ extension SimulatedCluster {
         let state = try member.disk.storedState()
         try oracle.restarted(member.id, member.disk.mark)
         var stored = member.disk.storedLog(tail: 64)
-        if member.tracksDirectories {
-            let record = Directories(startingFrom: stored, node: member.id, random: physics.next())
-            if stored.directories == nil { member.disk.keep(Persist(id: 0, directories: record)) }
-            stored.directories = record
-        }
+        let record = Directories(startingFrom: stored, node: member.id, random: physics.next())
+        if stored.directories == nil { member.disk.keep(Persist(id: 0, directories: record)) }
+        stored.directories = record
         // A sole founder is configured to join once the cluster has grown, as the manual advises.
         let isFounder =
             founders.contains(member.id) && (founders.voters.count > 1 || member.disksReplaced == 0)

@@ -6,20 +6,14 @@ import Routing
 extension SimulatedCluster {
     /// A link opens; its handshake tells what the other end's release knows.
     func open(_ replica: inout Replica, to peer: NodeID) {
-        let newest = members[peer]!.newestLevel
-        replica.linkOpened(
-            to: peer, newest: newest, answersProbes: newest >= .third,
-            tracksDirectories: members[peer]!.tracksDirectories)
+        replica.linkOpened(to: peer, newest: members[peer]!.newestLevel)
     }
 
     /// A node goes on after a pause: what the handshakes of new links told waits in its kernel.
     func hearOfLevels(_ member: Member) {
         for id in ids where id != member.id && members[id]!.isRunning {
             member.process?.replica.newestLevels[id] = members[id]!.newestLevel
-            if members[id]!.newestLevel >= .third { member.process?.replica.resumeProbes(of: id) }
-            if members[id]!.tracksDirectories {
-                member.process?.replica.peersWithoutDirectories.removeAll { $0 == id }
-            }
+            member.process?.replica.resumeProbes(of: id)
         }
     }
 

@@ -59,8 +59,6 @@ public final class SimulatedCluster {
         var isRunning: Bool { process != nil }
         /// The highest feature level that its release knows.
         var newestLevel = FeatureLevel.newest
-        /// Whether its release tracks data directories.
-        var tracksDirectories: Bool { newestLevel >= .fourth }
         var incarnation: UInt64 = 0
         var isPaused = false
         var inbox: [(from: NodeID, frame: Frame)] = []
@@ -172,7 +170,7 @@ public final class SimulatedCluster {
         }
         for id in ids {
             members[id] = newMember(id)
-            if first.upgradeEvery > 0 { members[id]!.newestLevel = .first }
+            if first.upgradeEvery > 0 { members[id]!.newestLevel = .oldestServed }
         }
     }
 

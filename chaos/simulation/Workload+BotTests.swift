@@ -1,11 +1,11 @@
 import Routing
 import Wire
 
-/// Connection tests, which the cluster refuses below feature level 7.
+/// Connection tests.
 extension Workload {
     /// Takes a test through all its steps. Faults may lose any of the commands.
     func testBot(_ project: ProjectID) throws {
-        guard view?.state.level.has(.botTests) == true else { return }
+        guard view != nil else { return }
         let passed = BotTest.StepResult(milliseconds: 5)
         let begin = BotTestCommand.begin(project, by: agents[0], linkHash: "link", passed)
         try submit(.botTest(begin)) { [self] answer in

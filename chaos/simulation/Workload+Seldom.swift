@@ -35,7 +35,7 @@ extension Workload {
     }
 
     private func changePersonalReply() throws {
-        guard let state = view?.state, state.level.has(.personalReplies) else { return }
+        guard let state = view?.state else { return }
         let agent = agents[Int(cluster.chance.number(0...Int64(agents.count - 1)))]
         let old =
             cluster.chance.happens(permille: 500) ? state.personalReplies(of: agent).last : nil

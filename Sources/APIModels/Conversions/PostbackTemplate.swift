@@ -110,11 +110,6 @@ package struct PostbackTemplate {
         clickIDKinds.contains(.custom) && parts.contains(where: \.placeholder.isOfClickNet)
     }
 
-    /// The feature level from which every leader knows its placeholders.
-    package var level: FeatureLevel {
-        usesNetAmounts || parts.contains { $0.placeholder == .orderID } ? .fifth : .fourth
-    }
-
     /// The click IDs that it sends.
     package var clickIDKinds: [ClickTracking.Kind] { parts.compactMap(\.placeholder.clickIDKind) }
 

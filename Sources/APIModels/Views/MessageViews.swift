@@ -77,11 +77,10 @@ extension RoutingState {
 
     /// The last message of a session, shortened to whole characters.
     func view(_ last: Session.Preview) -> API.LastMessage {
-        // Below level 3 the stored text may end inside a character, up to 3 bytes before the limit.
-        let limit = Session.Preview.previewBytes - (!level.has(.wholeCharacterPreviews) ? 4 : 0)
         let words = last.words
         return API.LastMessage(
-            text: words.shortened(toBytes: limit).string, kind: last.kind.string,
+            text: words.shortened(toBytes: Session.Preview.previewBytes).string,
+            kind: last.kind.string,
             at: last.at.text, from: last.from.word,
             summary: isSummary(words, of: last.kind), forwarded: last.isForwarded ? true : nil,
             author: last.authorBytes == 0 ? nil : last.authorName.unlessEmpty)

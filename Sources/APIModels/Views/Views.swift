@@ -28,7 +28,7 @@ extension RoutingState {
         return view
     }
 
-    /// What If-Match takes for a setting, without its quotes; nil: nothing before level 2.
+    /// What If-Match takes for a setting, without its quotes.
     package func etag(of setting: Setting) -> String? { version(of: setting).map { "\($0)" } }
 
     /// An agent's account as a manager or an administrator sees it.
@@ -47,8 +47,7 @@ extension RoutingState {
             openLimit: Int(agent.openLimit),
             newPerMinute: Int(agent.newPerMinute),
             lastSignIn: agent.lastSignIn?.text,
-            onlineSeconds: !level.has(.onlineTime)
-                ? nil : agent.onlineMilliseconds(at: time) / 1000,
+            onlineSeconds: agent.onlineMilliseconds(at: time) / 1000,
             etag: etag(of: Setting(.agent, of: agent.id)),
             sso: self.agent(viewer)?.isAdmin == true
                 ? ssoIdentity(of: agent.id).map(API.SSOLink.init) : nil,
@@ -98,7 +97,7 @@ extension RoutingState {
             chatRequests: chatRequests > 0 ? chatRequests : nil,
             botProblems: problems.isEmpty ? nil : problems,
             translation: translates(project.id) ? true : nil,
-            visibleFeatures: visibleFeatures(of: project).map(API.Me.FeatureReasons.init))
+            visibleFeatures: API.Me.FeatureReasons(visibleFeatures(of: project)))
     }
 
     /// A session as lists show it to an agent.

@@ -27,12 +27,7 @@ extension AdminCommand {
         let current = try ConfigurationExport(client)
         let document = try ImportDocument(source, for: current)
         let trial = try ConfigurationImport(document, to: current, client, isDryRun: true)
-        if try trial.isSupported() {
-            try trial.apply()
-        } else if isDryRun {
-            throw AdminFailure(
-                "this node is too old to check an import; use an upgraded node", code: EX_PROTOCOL)
-        }
+        try trial.apply()
         let isAllowed = arguments.flags.contains("allow-data-loss")
         let losses = try ImportLosses(document, to: current, client, areAllowed: isAllowed)
         if !isAllowed { try losses.refuse() }

@@ -119,9 +119,8 @@ struct ConfigurationExport {
         let moderation = try client.get("/api/v1/projects/\(id)/moderation")
         let wallets = moderation["wallets"] == nil ? [] : [moderation.member("wallets")]
         members.append(.init("moderation", .object([moderation.member("rules")] + wallets)))
-        if let schema = try client.getIfSupported("/api/v1/projects/\(id)/customer-schema") {
-            members.append(.init("customerSchema", exportedCustomerSchema(schema)))
-        }
+        let schema = try client.get("/api/v1/projects/\(id)/customer-schema")
+        members.append(.init("customerSchema", exportedCustomerSchema(schema)))
         let outcomeTypes = try exportedOutcomeTypes(of: id, client)
         if let outcomeTypes { members.append(.init("outcomeTypes", outcomeTypes)) }
         menus[bot] = try MenuExport(of: id, client)
@@ -130,7 +129,7 @@ struct ConfigurationExport {
         }
         let segments = try exportedSegments(of: id, bot, client)
         if !segments.isEmpty { members.append(.init("segments", .array(segments))) }
-        let campaigns = try client.itemsIfSupported("/api/v1/projects/\(id)/spend/campaigns").map {
+        let campaigns = try client.items("/api/v1/projects/\(id)/spend/campaigns").map {
             let code = linkCodes[$0["link"]?.string ?? ""] ?? ""
             return JSONValue.object([$0.member("name"), .init("link", .text(Text(code)))])
         }
@@ -160,8 +159,7 @@ struct ConfigurationExport {
     private func exportedOutcomeTypes(of project: String, _ client: AdminClient) throws
         -> JSONValue?
     {
-        let path = "/api/v1/projects/\(project)/outcome-types"
-        guard let found = try client.getIfSupported(path) else { return nil }
+        let found = try client.get("/api/v1/projects/\(project)/outcome-types")
         let hasDefaultWindow = found["attributionDays"]?.int == OutcomeTypes().attributionDays
         let hasRates = found["reportingCurrency"]?.string != nil
         if found["types"] == [], hasDefaultWindow, !hasRates { return nil }
@@ -175,7 +173,7 @@ struct ConfigurationExport {
     private mutating func exportedSegments(
         of project: String, _ bot: String, _ client: AdminClient
     ) throws -> [JSONValue] {
-        let segments = try client.itemsIfSupported("/api/v1/projects/\(project)/segments")
+        let segments = try client.items("/api/v1/projects/\(project)/segments")
         return segments.map { segment in
             segmentIDs[bot, default: [:]][segment["name"]?.text ?? ""] = segment["id"]?.string
             let filter = (segment["filter"]?.members ?? []).map { part -> JSONValue.Member in

@@ -81,7 +81,7 @@ extension ConfigurationImport {
             let pool = try step["pool"].map { try destination("pool", $0, bot: bot) }
             var named = step.value
             // Without this key, the node would keep the keywords and effects that the file omits.
-            if named["name"] == nil, found.hasStepNames { named = named.setting("name", to: .null) }
+            if named["name"] == nil, found.hasDraft { named = named.setting("name", to: .null) }
             return named.setting("picture", to: picture).setting("pool", to: nil)
                 .setting("poolId", to: pool == "" ? nil : pool ?? step.value["poolId"])
         }

@@ -39,16 +39,6 @@ final class ConfigurationImport {
         own = try client.get("/api/v1/me")["agent"]?["id"]?.string
     }
 
-    /// Whether the node can try requests. A node of release 0.1.0 cannot.
-    func isSupported() throws -> Bool {
-        do {
-            try client.send(.post, DryRunRequest.path, [:])
-            return true
-        } catch let failure as AdminFailure where failure.reason != nil {
-            return failure.code != EX_NOINPUT
-        }
-    }
-
     /// Applies the document: agents, projects, then what names both.
     func apply() throws {
         let (agents, projects, links) = (

@@ -13,7 +13,7 @@ struct DestinationExport {
 
     init(of project: String, outcomeTypes: JSONValue?, _ client: AdminClient) throws {
         let path = "/api/v1/projects/\(project)/conversion-destinations"
-        views = try client.itemsIfSupported(path).map { view in
+        views = try client.items(path).map { view in
             let events = (view["events"]?.elements ?? []).filter {
                 !Self.lacksType(of: $0, outcomeTypes)
             }

@@ -49,16 +49,13 @@ struct ImportLosses {
         "\(count) \(noun)\(count == 1 ? "" : "s")"
     }
 
-    /// The node's counts. A node of an earlier release has none, which counts as a loss.
+    /// The node's counts.
     private mutating func counts(_ body: JSONValue, in bot: String, for item: Item) throws
         -> JSONValue
     {
         do {
             let path = "/api/v1/projects/\(current.projectIDs[bot] ?? "")/data-loss"
             return try client.send(.post, path, body)
-        } catch let failure as AdminFailure where failure.code == EX_NOINPUT {
-            add(item, "may delete data of \(bot); this node is too old to count it")
-            return .null
         } catch is AdminFailure where areAllowed {
             add(item, "may delete data of \(bot); the node could not count it")
             return .null

@@ -8,8 +8,8 @@ struct MenuExport {
     private(set) var published: JSONValue?
     /// The draft, unless it is the same as `published`.
     private(set) var draft: JSONValue?
-    /// Whether the node has a saved draft and knows the names of steps.
-    private(set) var hasStepNames = false
+    /// Whether the node has a saved draft.
+    private(set) var hasDraft = false
     private var files: [JSONValue] = []
 
     /// The menus of a project that does not exist yet.
@@ -17,11 +17,10 @@ struct MenuExport {
 
     /// Reads a project's menus from a node.
     init(of project: String, _ client: AdminClient) throws {
-        let path = "/api/v1/projects/\(project)/menu"
-        guard let state = try client.getIfSupported(path) else { return }
+        let state = try client.get("/api/v1/projects/\(project)/menu")
         if state["enabled"] == true { published = state["published"] }
         if state["draft"] != .null, state["draft"] != published { draft = state["draft"] }
-        hasStepNames = state["draft"]?["steps"]?.elements?.first?["name"] != nil
+        hasDraft = state["draft"]?["steps"]?.elements?.first != nil
         files = try client.items("/api/v1/projects/\(project)/files")
     }
 

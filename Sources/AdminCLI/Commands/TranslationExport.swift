@@ -17,8 +17,8 @@ enum TranslationExport {
 
     /// Nil for the default settings.
     static func document(of project: String, _ client: AdminClient) throws -> JSONValue? {
-        let path = "/api/v1/projects/\(project)/translation"
-        guard let view = try client.getIfSupported(path), !view.says(standard) else { return nil }
+        let view = try client.get("/api/v1/projects/\(project)/translation")
+        guard !view.says(standard) else { return nil }
         return .object(fields.map { view.member($0) })
     }
 }

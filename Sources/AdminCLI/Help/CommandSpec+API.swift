@@ -162,7 +162,7 @@ extension CommandSpec {
         .init("hook show HOOK", "Show an outgoing webhook", example: "hook show 12"),
         .init(
             "hook create PROJECT URL EVENT...", "Create an outgoing webhook and print its secret",
-            [Option("--include-content", "Send message text and customers' names (level 4)")],
+            [Option("--include-content", "Send message text and customers' names")],
             example: "hook create shop_bot https://crm.example.com/events session.assigned"),
         .init(
             "hook set HOOK FIELD...", "Change an outgoing webhook",

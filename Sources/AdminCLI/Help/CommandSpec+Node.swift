@@ -169,7 +169,7 @@ extension CommandSpec {
             example: "transfer --to 2 --config node.json"),
         .init("level", "Show the feature level", example: "level --config node.json"),
         .init(
-            "level raise", "Raise the feature level after every node has been upgraded",
+            "level raise", "Raise the feature level now, instead of 72 hours after an upgrade",
             details: "Older releases cannot run in the cluster afterwards.",
             [Option("--to LEVEL", "The new level; by default the highest that all nodes support")],
             example: "level raise --config node.json"),

@@ -91,7 +91,7 @@ public struct OperatorCommand {
                 let lag = view.members.first { $0.id == member.node }.map { "\($0.lag)" } ?? "-"
                 let cells = [
                     "\(member.node)".padding(toLength: 6, withPad: " ", startingAt: 0),
-                    (member.isVoter && member.isRejoining != true ? "yes" : "no").padding(
+                    (member.isVoter && !member.isRejoining ? "yes" : "no").padding(
                         toLength: 7, withPad: " ", startingAt: 0),
                     (member.isReachable ? "yes" : "no").padding(
                         toLength: 11, withPad: " ", startingAt: 0),
@@ -105,7 +105,7 @@ public struct OperatorCommand {
                 try? FileHandle.standardError.write(
                     contentsOf: Data("next unused node ID: \(next)\n".utf8))
             }
-            for member in view.membership where member.isRejoining == true {
+            for member in view.membership where member.isRejoining {
                 Terminal.complain(
                     "node \(member.node) has a new or outdated data directory; it votes again "
                         + "once it has caught up with a quorum of the others")
@@ -125,11 +125,12 @@ public struct OperatorCommand {
     public func showLevel() -> Int32 {
         do {
             let view = try status()
-            print("the cluster is at feature level \(view.level ?? 1)")
+            print("the cluster is at feature level \(view.level)")
             for member in view.membership {
                 let newest = member.newestLevel.map { "supports levels up to \($0)" }
                 print("node \(member.node): \(newest ?? "unreachable from node \(view.node)")")
             }
+            StatusReport.showUpgrade([view])
             return 0
         } catch {
             Terminal.complain("\(error)")
@@ -230,7 +231,7 @@ public struct OperatorCommand {
             if let logins = done.emergencyAdmins?.joined(separator: ", ") {
                 print("passwords are off, so only emergency administrators can use one: \(logins)")
             }
-            if done.hasTwoFactor == true {
+            if done.hasTwoFactor {
                 print("signing in still needs a two-factor code; --reset-two-factor turns that off")
             }
         }

@@ -48,6 +48,7 @@ public enum StatusReport {
             if let since = views.compactMap({ $0?.restorableSince }).min() {
                 Terminal.complain("note: the log archive can restore any minute since \(since)")
             }
+            showUpgrade(views.compactMap(\.self))
             for case let view? in views {
                 if let warning = view.archive.flatMap(ArchiveHealth.init(rawValue:))?.warning {
                     Terminal.complain("warning: node \(view.node): \(warning)")
@@ -73,10 +74,23 @@ public enum StatusReport {
         }
     }
 
-    /// The feature level in force and the highest that the node applies; a node that says neither
-    /// is older than levels.
-    static func level(of view: StatusView) -> String {
-        "\(view.level ?? 1) of \(view.newestLevel ?? 1)"
+    /// Says when a rollback stops working, if a member supports a higher level.
+    static func showUpgrade(_ views: [StatusView]) {
+        // A node that is not ready may not have applied the raise yet.
+        guard let view = views.filter(\.ready).max(by: { $0.level < $1.level }) else { return }
+        let level = max(view.level, FeatureLevel.oldestServed.rawValue)
+        let behind = view.membership.filter { $0.newestLevel ?? 0 <= level }
+        guard behind.count < view.membership.count else { return }
+        let time =
+            views.compactMap(\.levelRisesAt).min().map { "at \($0)" }
+            ?? "once every member is connected and has been upgraded for 72 hours"
+        Terminal.complain(
+            "note: the feature level rises by itself \(time); a rollback works until then")
+        for member in behind {
+            let why =
+                member.isReachable ? "not upgraded, or held back by `newestLevel`" : "not connected"
+            Terminal.complain("note: the feature level waits for node \(member.node): \(why)")
+        }
     }
 
     /// What the nodes that responded know about the trouble of any member.
@@ -115,7 +129,7 @@ public enum StatusReport {
         var table: [[String]] = [heads]
         for (row, view) in zip(rows, views) {
             guard let view else {
-                table.append([row.address, row.problem ?? "no response"])
+                table.append([row.address, row.problem ?? "not a status of release 0.6.0 or later"])
                 continue
             }
             let lag =
@@ -123,7 +137,7 @@ public enum StatusReport {
             table.append([
                 "\(view.node)", view.role, "\(view.term)", "\(view.last)", "\(view.commit)",
                 "\(view.applied)", "\(view.durable)", view.role == "leader" ? "0" : lag,
-                StatusReport.level(of: view), view.disk ?? "-",
+                "\(view.level) of \(view.newestLevel)", view.disk,
                 view.ready ? "yes" : "no: \(view.reason ?? "")",
             ])
         }
@@ -145,11 +159,11 @@ public enum StatusReport {
             if view.isRehearsal == true {
                 print("node \(view.node): belongs to a rehearsal and contacts no outside service")
             }
-            for note in view.storageNotes ?? [] { print("node \(view.node): \(note)") }
-            if let last = view.lastErasure, last > view.erasedThrough ?? 0 {
+            for note in view.storageNotes { print("node \(view.node): \(note)") }
+            if view.lastErasure > view.erasedThrough {
                 print(
-                    "node \(view.node): its files still contain data erased at index \(last); its "
-                        + "log is compacted through index \(view.base)")
+                    "node \(view.node): its files still contain data erased at index "
+                        + "\(view.lastErasure); its log is compacted through index \(view.base)")
             }
         }
     }

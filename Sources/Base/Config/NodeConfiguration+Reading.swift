@@ -106,7 +106,7 @@ extension NodeConfiguration {
             }
             logLevel = level
         }
-        let levels = Int(FeatureLevel.first.rawValue)...Int(FeatureLevel.newest.rawValue)
+        let levels = Int(FeatureLevel.oldestServed.rawValue)...Int(FeatureLevel.newest.rawValue)
         if let level = try top.number("newestLevel", in: levels) {
             newestLevel = FeatureLevel(UInt32(level))
         }

@@ -18,13 +18,12 @@ package final class IntakeSupervisor: Job {
 
     package func leadershipChanged() {
         guard node.officeEpoch != nil else { return }
-        (pollers, syncs) = ([:], syncs.filter { $0.value.index == nil })
+        (pollers, syncs) = ([:], [:])
         for project in node.state.projects { projectChanged(project.id) }
     }
 
     /// Starts and stops the project's work to match its state.
     private func projectChanged(_ id: ProjectID) {
-        guard node.state.level.has(.replicatedWebhookSync) else { return }
         guard let epoch = node.officeEpoch, let project = node.state.project(id) else {
             (pollers[id], syncs[id]) = (nil, nil)
             return
@@ -37,24 +36,12 @@ package final class IntakeSupervisor: Job {
             pollers[id] = UpdatePoller(project, node: node, epoch: epoch)
         }
         guard syncs[id]?.index != project.intake.pendingSync else { return }
-        syncs[id] = project.intake.pendingSync.map { _ in WebhookSync(project, node: node) }
+        syncs[id] = project.intake.pendingSync.map { WebhookSync(of: id, index: $0, node: node) }
         if syncs[id] == nil { pollers[id]?.webhookMayBeGone() }
     }
 
-    /// Has the bot's webhook checked and repaired. At feature level 3 the request is replicated and
-    /// the leader does the work. Below it, this node does, for as long as it runs.
+    /// Has the leader check and repair the bot's webhook.
     package func requestSync(_ id: ProjectID) {
-        if !node.state.level.has(.replicatedWebhookSync) { return syncLocally(id) }
-        node.submit(.reportIntake(id, .outOfSync)) { [weak self] answer in
-            if case .applied = answer { return }
-            self?.syncLocally(id)
-        }
-    }
-
-    private func syncLocally(_ id: ProjectID) {
-        guard let project = node.state.project(id), !project.settings.sealedToken.isEmpty,
-            project.intake.pendingSync == nil
-        else { return }
-        syncs[id] = WebhookSync(project, node: node)
+        node.submitUntilApplied(.reportIntake(id, .outOfSync)) {}
     }
 }

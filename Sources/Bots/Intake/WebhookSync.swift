@@ -10,23 +10,23 @@ import Wire
 ///
 /// Every attempt starts with getWebhookInfo, so that it never overwrites a newer registration.
 final class WebhookSync {
-    /// The `pendingSync` that this serves. Nil below feature level 3, where nothing is replicated.
-    let index: UInt64?
+    /// The `pendingSync` that this serves.
+    let index: UInt64
     private unowned let node: any BotContext
     private let id: ProjectID
     private let epoch: UInt64?
     private var failures = 0
 
     /// Works until it succeeds, is released or the leadership ends.
-    init(_ project: Project, node: any BotContext) {
-        (self.node, id, index) = (node, project.id, project.intake.pendingSync)
+    init(of id: ProjectID, index: UInt64, node: any BotContext) {
+        (self.node, self.id, self.index) = (node, id, index)
         epoch = node.officeEpoch
         _ = node.loop.schedule(after: .zero) { [weak self] in self?.attempt() }
     }
 
     /// The project, while this node is responsible for the sync.
     private var project: Project? {
-        guard !node.isStopping, index == nil || node.officeEpoch == epoch else { return nil }
+        guard !node.isStopping, node.officeEpoch == epoch else { return nil }
         return node.state.project(id)
     }
 
@@ -101,11 +101,7 @@ final class WebhookSync {
     }
 
     private func record(_ point: WebhookPoint, then call: @escaping () -> Void) {
-        guard node.state.level.has(.webhookFailover),
-            node.state.webhookPoint(of: id)?.url != point.url
-        else {
-            return call()
-        }
+        guard node.state.webhookPoint(of: id)?.url != point.url else { return call() }
         node.submit(.pointWebhook(id, point)) { [weak self] answer in
             if case .applied(_, .done) = answer { call() } else { self?.retry(after: .seconds(1)) }
         }
@@ -121,7 +117,6 @@ final class WebhookSync {
     }
 
     private func succeeded() {
-        guard let index else { return }
         node.submit(.reportIntake(id, .synced(index))) { [weak self] answer in
             if case .applied = answer { return }
             self?.retry(after: .seconds(1))
@@ -138,7 +133,6 @@ final class WebhookSync {
         node.log.warning(
             "failed to check or re-register the telegram webhook",
             ["project": .count(id.rawValue), "reason": .text(error.failure.reason.string)])
-        guard let index else { return }
         node.submit(.reportIntake(id, .syncFailed(index, error.failure))) { _ in
             // If it is not committed, the next failure reports again.
         }

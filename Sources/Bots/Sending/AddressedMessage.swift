@@ -33,8 +33,6 @@ struct AddressedMessage {
     var recipient: Recipient { Recipient(destination) }
     var entities: [MessageEntity] { content.entities.map(MessageEntity.init) }
 
-    mutating func removeFormatting() { content.entities = [] }
-
     /// The call for anything but a file, which `FileSender` or `StoredFileSender` sends.
     var method: BotMethod {
         switch act {

@@ -30,7 +30,7 @@ package final class Delivery: Job {
         static let refusalPause: Int64 = 500_000_000
         /// Pause before a result that was not committed is put to the cluster again.
         static let recordAgain: Duration = .milliseconds(500)
-        /// Messages in `topicless` or `unformatted`. One that is forgotten only costs another call.
+        /// Messages in `topicless`. One that is forgotten only costs another call.
         static let remembered = 4096
         /// How often a former leader submits a confirmation, which takes at least five minutes.
         static let lateAttempts = 600
@@ -43,8 +43,6 @@ package final class Delivery: Job {
     private var unwritten: [OutboxID: (message: OutboxMessage, epoch: UInt64)] = [:]
     /// Messages whose topic Telegram refused; their next call names none.
     private var topicless: Set<OutboxID> = []
-    /// Automatic messages whose entities Telegram refused below level 6; their next call has none.
-    private var unformatted: Set<OutboxID> = []
     /// When Telegram last said that a bot is frozen, if it has accepted no message since.
     var frozenAt: [ProjectID: Int64] = [:]
     private var isPoked = false
@@ -237,9 +235,7 @@ package final class Delivery: Job {
     /// Ends the attempt at a message that the wallet rule blocks.
     private func block(_ message: OutboxMessage, _ epoch: UInt64) {
         if wallets.blocksBroadcast(of: message) {
-            let problem: Broadcast.Problem =
-                node.state.level.has(.walletBlockedBroadcasts) ? .walletBlocked : .messageRejected
-            scheduler.broadcasts.halt(message, problem, reason: WalletRule.failure)
+            scheduler.broadcasts.halt(message, .walletBlocked, reason: WalletRule.failure)
             return finish(message, epoch, retry(after: 0, WalletRule.failure))
         }
         let failure = DeliveryResult.failed(reason: WalletRule.failure, unreachable: nil)
@@ -260,7 +256,6 @@ package final class Delivery: Job {
         node.read { $0.destination(of: message, at: node.logTime) }.map { destination in
             var addressed = AddressedMessage(message, to: destination)
             if topicless.contains(message.id) { addressed.topic = 0 }
-            if unformatted.contains(message.id) { addressed.removeFormatting() }
             return addressed
         }
     }
@@ -274,17 +269,12 @@ package final class Delivery: Job {
     /// Nobody could correct a menu's or an automatic message while its customer waits. An agent
     /// can, and a broadcast must not go to everyone without its links.
     private func mayDropEntities(of message: OutboxMessage) -> Bool {
-        message.isProjectText && !message.entities.isEmpty && !unformatted.contains(message.id)
+        message.isProjectText && !message.entities.isEmpty
     }
 
     private func retryUnformatted(_ message: OutboxMessage, _ reason: Text) -> DeliveryResult {
-        if node.state.level.has(.formattingFallback) {
-            // If this is not committed, Telegram refuses the next call too, which repeats it.
-            node.submit(.sending(.dropFormatting(message.id))) { _ in }
-        } else {
-            if unformatted.count >= Limits.remembered { unformatted = [] }
-            unformatted.insert(message.id)
-        }
+        // If this is not committed, Telegram refuses the next call too, which repeats it.
+        node.submit(.sending(.dropFormatting(message.id))) { _ in }
         return retry(after: 0, reason)
     }
 
@@ -323,7 +313,7 @@ package final class Delivery: Job {
                 if let target = message.act.target, failure.isDoneAlready {
                     .sent(messageID: target.messageID)
                 } else if isPrivate {
-                    .failed(reason: failure.description, unreachable: unreachable(failure))
+                    .failed(reason: failure.description, unreachable: failure.kind.unreachable)
                 } else if let reason = ChatRefusals(node: node).reason(
                     for: failure, of: message, sentTo: addressed.destination)
                 {
@@ -372,7 +362,6 @@ package final class Delivery: Job {
         _ sent: [OutboxID]
     ) -> DeliveryResult {
         topicless.remove(message.id)
-        unformatted.remove(message.id)
         if message.act.target == nil {
             scheduler.pace.accepted(by: message.project)
             frozenAt[message.project] = nil
@@ -393,12 +382,6 @@ package final class Delivery: Job {
         }
         let id = message.act.target?.messageID ?? addressed.stored(result["message_id"]?.int ?? 0)
         return .sent(messageID: id)
-    }
-
-    /// What a failure says of the customer; before the second level there was one word for all.
-    private func unreachable(_ failure: BotFailure) -> Unreachable? {
-        let why = failure.kind.unreachable
-        return why != nil && !node.state.level.has(.unreachableReasons) ? .blockedBot : why
     }
 
     /// Nobody knows whether it was done, and further ones wait until Telegram answers again. A

@@ -346,7 +346,6 @@ final class DeliveryScheduler {
     /// Whether a wait of so many nanoseconds is to be recorded, so that the agent sees it.
     func postpones(_ message: OutboxMessage, by wait: Int64) -> Bool {
         wait > Limits.unexplainedPause && message.broadcast == nil
-            && (message.connectedChat != nil || node.read { $0.level.has(.heldPrivateReplies) })
     }
 
     /// How long a message has to wait for its chat, group or account. A long wait postpones it.

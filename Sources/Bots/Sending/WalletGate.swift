@@ -43,10 +43,9 @@ final class WalletGate {
     }
 
     /// Whether a blocked message is part of a menu that still has the customer, or that ended with
-    /// it. Below level 5, only the message's own failure hands over to the right pool.
+    /// it.
     func leavesCustomerAlone(_ message: OutboxMessage) -> Bool {
         guard message.isProjectText, message.feature != .rating,
-            node.state.level.has(.menuHandoverDestination) || message.feature != .menu,
             node.state.outbox(message.id) != nil, let session = node.state.session(message.session)
         else { return false }
         return session.state == .bot

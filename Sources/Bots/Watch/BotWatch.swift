@@ -259,8 +259,7 @@ package final class BotWatch: Job {
     private func report(
         _ problems: [BotProblem], of id: ProjectID, _ bot: Bot, _ recorded: [BotProblem]
     ) {
-        guard problems != recorded, !bot.isReporting, node.read({ $0.level.has(.botProblems) })
-        else { return }
+        guard problems != recorded, !bot.isReporting else { return }
         bot.isReporting = true
         // If it is not committed, the next look reports again.
         node.submit(.sending(.reportProblems(id, problems))) { _ in bot.isReporting = false }

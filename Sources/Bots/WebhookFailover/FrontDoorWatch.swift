@@ -20,8 +20,7 @@ import Wire
 /// A node that refuses updates for as long counts as gone too, if another node accepts them. So
 /// does a node that Telegram cannot reach, but only for the bot whose updates fail.
 ///
-/// A draining node counts as gone and moves its own webhooks, so this also works under a leader
-/// of an older release.
+/// A draining node counts as gone and moves its own webhooks.
 package final class FrontDoorWatch: Job {
     /// Bounds of the watch.
     enum Limits {
@@ -162,7 +161,7 @@ package final class FrontDoorWatch: Job {
         }
         refusals.look(at: node.state.nodeURLs.map { NodeID($0.node) })
         tellOwnURL(now)
-        guard let epoch = mandate, node.state.level.has(.webhookFailover) else {
+        guard let epoch = mandate else {
             (office, gone, due, troubles) = (nil, [], [], [:])
             return
         }
@@ -230,7 +229,7 @@ package final class FrontDoorWatch: Job {
         let own = node.configuration.node.rawValue
         let url = Text(node.configuration.publicListener.url ?? "")
         let known = node.state.nodeURLs.first { $0.node == own }?.url ?? ""
-        guard known != url, node.state.level.has(.webhookFailover), node.isVoter,
+        guard known != url, node.isServing,
             node.role.leader != nil, toldAt.map({ now - $0 >= Limits.tellAgain }) ?? true
         else { return }
         toldAt = now

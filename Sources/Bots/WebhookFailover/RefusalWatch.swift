@@ -34,12 +34,10 @@ final class RefusalWatch {
 
     private func refuses(_ member: NodeID) -> Bool {
         if member == node.configuration.node { return isRefusing || node.whyNotReady != nil }
-        guard node.peers.isUp(member) else { return true }
-        if let status = node.sharedStatus(of: member) {
-            return !status.isReady || status.isRefusingUpdates
+        guard node.peers.isUp(member), let status = node.sharedStatus(of: member) else {
+            return true
         }
-        // Release 0.1.0 shares no status. A later release without one is not serving.
-        return node.peers.levels(of: member).answersProbes || node.room(of: member) == .full
+        return !status.isReady || status.isRefusingUpdates
     }
 
     private func lookAtOwnUpdates() {

@@ -156,11 +156,11 @@ package final class ArchiveReplay {
     }
 
     /// The start of the new history, after `run`, for a cluster with these keys. Changes no file.
-    package func continuation(
-        _ choices: LaterHistory.Choices, secrets: Keyring, newest: FeatureLevel
-    ) throws -> Continuation {
+    package func continuation(_ choices: LaterHistory.Choices, secrets: Keyring) throws
+        -> Continuation
+    {
         let wall = LogTime(milliseconds: WallClock.now())
-        let history = try later.continuation(
+        return try later.continuation(
             at: NewHistory.index(after: Int64(catalog.highestIndex.rawValue), at: wall),
             time: restored.meta.time, end: endTime, wall: wall, choices,
             reading: { try evictions.read($0, after: base) }
@@ -175,8 +175,6 @@ package final class ArchiveReplay {
                 $0 == secrets.open(old, for: purpose) ? old : secrets.seal($0, for: purpose)
             }
         }
-        try BackupFile.check(history.state.level, of: base.path, newest: newest)
-        return history
     }
 
     /// Reads the archive. `store` is a copy of `base`, which gets the rows up to the target.

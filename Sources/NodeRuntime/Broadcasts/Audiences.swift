@@ -72,9 +72,7 @@ package final class Audiences {
         completion: @escaping (BroadcastCommand?) -> Void
     ) {
         SessionLoan(from: node.borrowed).borrow { [node] in
-            // Below level 5, the command has these sessions restored instead.
-            guard node.state.level.has(.broadcastsWithoutRestore) else { return [] }
-            return node.state.evictedRecipients(users, of: broadcast.project)
+            node.state.evictedRecipients(users, of: broadcast.project)
         } completion: { [node] isRead in
             completion(isRead ? node.borrowed.state.queueCommand(for: broadcast, to: users) : nil)
         }

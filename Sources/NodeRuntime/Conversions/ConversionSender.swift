@@ -218,10 +218,7 @@ struct ConversionSender: Destination {
             return .failed(reason: Text("the receiver answered \(response.status)"))
         }
         let reason = MetaEvent.failure(status: response.status, body: response.body)
-        // Below level 5 a refused conversion could not be resent, so it is retried.
-        let isFinal =
-            node.state.level.has(.conversionResending)
-            && MetaEvent.isFinalRefusal(status: response.status, body: response.body)
+        let isFinal = MetaEvent.isFinalRefusal(status: response.status, body: response.body)
         return isFinal ? .gone(reason: reason) : .failed(reason: reason)
     }
 

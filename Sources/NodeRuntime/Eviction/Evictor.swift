@@ -34,9 +34,7 @@ final class Evictor: Job {
         }
     }
 
-    private var mayEvict: Bool {
-        node.officeEpoch != nil && node.state.level.has(.eviction) && node.acceptsChanges
-    }
+    private var mayEvict: Bool { node.officeEpoch != nil && node.acceptsChanges }
 
     /// Evicts the next sessions of the first project, and goes on until none is left.
     private func step(_ projects: ArraySlice<ProjectID>, after: SessionID? = nil) {

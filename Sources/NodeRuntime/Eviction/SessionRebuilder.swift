@@ -26,9 +26,7 @@ final class SessionRebuilder: Job {
             // Newest first, because a session's successor names its customer.
             let ids = node.repair.damagedSessions.subtracting(failed).filter(node.state.isEvicted)
             guard node.repair.isImpossible else { return start() }
-            if node.state.level.has(.damagedSessionRecovery), let id = ids.max() {
-                return collectRemains(of: id)
-            }
+            if let id = ids.max() { return collectRemains(of: id) }
             checkHistories()
         }
     }

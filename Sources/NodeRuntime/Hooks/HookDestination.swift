@@ -67,10 +67,7 @@ struct HookDestination: ImmediateDestination {
     }
 
     func commit(_ attempts: [FinishedAttempt], completion: @escaping (Bool) -> Void) {
-        let level = node.state.level
-        let reports = attempts.map {
-            HookReport(hook: HookID($0.key.endpoint), $0.report.limited(to: level))
-        }
+        let reports = attempts.map { HookReport(hook: HookID($0.key.endpoint), $0.report) }
         node.submit(.hooks(.finishDeliveries(reports))) { answer in
             if case .applied = answer { completion(true) } else { completion(false) }
         }

@@ -69,10 +69,6 @@ extension Node: BotContext, ClockContext, CompactionContext, DiskContext, Forget
         }
     }
 
-    func room(of member: NodeID) -> Room? {
-        member == configuration.node ? disk.room : replica.room(of: member)
-    }
-
     func sharedStatus(of peer: NodeID) -> SharedStatus? {
         readReplica { $0.status(of: peer) }.flatMap { SharedStatus($0.bytes) }
     }

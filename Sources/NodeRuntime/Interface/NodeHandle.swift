@@ -37,8 +37,6 @@ package struct NodeHandle {
     package func keyFingerprints(of member: NodeID) -> [[UInt8]] {
         node.clusterWatch.keyFingerprints(of: member)
     }
-    /// The feature level in force.
-    package var level: FeatureLevel { node.state.level }
     /// The index of the last applied entry.
     package var appliedIndex: LogIndex { node.appliedIndex }
     /// An estimate of log time now. Never use it for a routing decision.
@@ -100,8 +98,8 @@ package struct NodeHandle {
 
     // MARK: Admission
 
-    /// False until a joining node has caught up.
-    package var isVoter: Bool { node.isVoter }
+    /// False until a joining node has caught up, and until an old feature level has been raised.
+    package var isServing: Bool { node.isServing }
     /// Whether the node is shutting down.
     package var isStopping: Bool { node.isStopping }
     /// Whether a shutdown has begun. The node still serves.

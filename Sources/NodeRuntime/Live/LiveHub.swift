@@ -111,9 +111,7 @@ package final class LiveHub {
         console.pause?.cancel()
         // The lease keeps the agent online until the console has connected to another node.
         guard !isEvacuating else { return }
-        let isLost =
-            !console.socket.hasSaidGoodbye && node.state.level.has(.heldPushes)
-            && node.state.hasPushDevice(console.agent)
+        let isLost = !console.socket.hasSaidGoodbye && node.state.hasPushDevice(console.agent)
         let command: Command =
             isLost
             ? .phone(.connectionLost(incarnation: node.incarnation, number: console.number))
@@ -203,7 +201,7 @@ package final class LiveHub {
                 isVisible: console.isVisible, mayNotify: console.mayNotify,
                 shownIndex: console.shownIndex)
             // Told each time: the cluster may not know the connection, or not any more.
-            if let hiddenAt = console.hiddenAt, node.state.level.has(.consoleActivity) {
+            if let hiddenAt = console.hiddenAt {
                 lease.hiddenMilliseconds = UInt32(
                     clamping: (node.loop.now - hiddenAt) / 1_000_000)
             }
@@ -220,7 +218,6 @@ package final class LiveHub {
 
     /// Keeps the sign-ins of these consoles from expiring as unused.
     private func reportSignIns(of list: [LiveConsole], holding ticket: Quota.Ticket?) {
-        guard node.state.level.has(.ownSignInRenewal) else { return }
         let due = node.logTime.adding(milliseconds: -SignIn.reportMilliseconds)
         let hashes = list.compactMap { node.state.signIn(tokenHash: $0.caller.tokenHash) }
             .filter { $0.lastUsed <= due }.prefix(Limits.signInsPerReport)

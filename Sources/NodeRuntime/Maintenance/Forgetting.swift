@@ -67,7 +67,7 @@ final class Forgetting: Job {
     }
 
     private func look() {
-        guard let epoch = node.officeEpoch, node.state.level.has(.erasure) else {
+        guard let epoch = node.officeEpoch else {
             office = nil
             return look(after: Limits.look)
         }

@@ -7,8 +7,8 @@ import Wire
 /// Resolves the business hours of projects into UTC and puts them into the log, where no time zone
 /// is known: some weeks ahead, and again before they run out or when the time zone data changes.
 ///
-/// From level 4 on, a calendar records the edition of its data and any node may write it. The node
-/// with the newest data decides, whoever leads. Loop's thread only.
+/// A calendar records the edition of its data, and any node may write it. The node with the newest
+/// data decides, whoever leads. Loop's thread only.
 package final class HoursResolver: Job {
     /// How often a node checks the calendars.
     static let interval: Duration = .seconds(5)
@@ -20,8 +20,6 @@ package final class HoursResolver: Job {
     static let leftForOlderMilliseconds: Int64 = 10 * 86_400_000
 
     private unowned let node: any JobContext
-    /// Below level 4, the edition against which each project's calendar was last checked.
-    private var checked: [ProjectID: ZoneEdition] = [:]
     /// The projects whose unknown time zone has been logged.
     private var reported: Set<ProjectID> = []
 
@@ -52,41 +50,26 @@ package final class HoursResolver: Job {
 
     private func resolve(_ hours: Hours, of id: ProjectID, _ edition: ZoneEdition) {
         let known = node.state.openTimes(of: id)
-        if let known, !needsReplacing(known, of: id, hours, edition) {
-            checked[id] = edition
-            return
-        }
+        if let known, !needsReplacing(known, edition) { return }
         guard var times = HoursResolver.times(of: hours, from: node.logTime) else {
             guard reported.insert(id).inserted else { return }
             return node.log.error(
                 "project time zone is unknown on this node",
                 ["project": .count(id.rawValue), "zone": .text(hours.zone.string)])
         }
-        if node.state.level.has(.timeZoneEditions) { times.edition = edition }
+        times.edition = edition
         guard times != known else { return }
-        node.submit(.resolveHours(id, hours, times)) { [weak self] answer in
+        node.submit(.resolveHours(id, hours, times)) { _ in
             // After a refusal or a lost answer, the next look tries again.
-            if case .applied(_, .done) = answer { self?.checked[id] = edition }
         }
     }
 
-    private func needsReplacing(
-        _ known: OpenTimes, of id: ProjectID, _ hours: Hours, _ edition: ZoneEdition
-    ) -> Bool {
+    private func needsReplacing(_ known: OpenTimes, _ edition: ZoneEdition) -> Bool {
         let now = node.logTime
         let isOlder = known.edition?.isNewer(than: edition) == true
         let left = isOlder ? Self.leftForOlderMilliseconds : Self.leftMilliseconds
         if known.end <= now.adding(milliseconds: left) { return true }
-        if node.state.level.has(.timeZoneEditions) {
-            return known.edition.map(edition.isNewer) ?? true
-        }
-        // The calendar's edition is unknown. Replacing it only after an update of this node's data,
-        // or if it follows the built-in data, keeps two nodes from undoing each other's work.
-        if let last = checked[id] { return edition.isNewer(than: last) }
-        guard let builtIn = Self.times(of: hours, from: now, in: nil),
-            let own = Self.times(of: hours, from: now)
-        else { return false }
-        return known.agrees(with: builtIn, from: now) && !known.agrees(with: own, from: now)
+        return known.edition.map(edition.isNewer) ?? true
     }
 
     /// The edition of this node's data for a zone.
@@ -98,10 +81,8 @@ package final class HoursResolver: Job {
     }
 
     /// The hours in UTC from a day before a moment on; nil: no such zone.
-    static func times(
-        of hours: Hours, from start: LogTime, in directory: ZoneDirectory? = .system
-    ) -> OpenTimes? {
-        guard let calendar = OpeningCalendar(hours, in: directory) else { return nil }
+    static func times(of hours: Hours, from start: LogTime) -> OpenTimes? {
+        guard let calendar = OpeningCalendar(hours) else { return nil }
         let today = calendar.zone.day(of: start.milliseconds)
         let endDay = today + daysAhead
         let spans = calendar.spans(on: (today - 1)..<endDay)
@@ -116,14 +97,5 @@ package final class HoursResolver: Job {
         return OpenTimes(
             spans: spans,
             end: isLongClosed ? calendar.firstOpening(from: endDay) : calendar.start(of: endDay))
-    }
-}
-
-extension OpenTimes {
-    /// Whether both open and close at the same moments, from `start` until these times end.
-    fileprivate func agrees(with other: OpenTimes, from start: LogTime) -> Bool {
-        let turns = (spans + other.spans).flatMap { [$0.from, $0.to] } + [start, other.end]
-        return turns.filter { start <= $0 && $0 < end }
-            .allSatisfy { isOpen(at: $0) == other.isOpen(at: $0) }
     }
 }

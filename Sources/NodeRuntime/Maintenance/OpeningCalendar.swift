@@ -15,8 +15,8 @@ struct OpeningCalendar {
     private let closures: [OpenTimes.Span]
 
     /// Returns nil if the time zone is unknown.
-    init?(_ hours: Hours, in directory: ZoneDirectory?) {
-        guard let zone = Zone(named: hours.zone.string, in: directory) else { return nil }
+    init?(_ hours: Hours) {
+        guard let zone = Zone(named: hours.zone.string) else { return nil }
         self.zone = zone
         closures = Self.merged(
             hours.closures.compactMap { closure in

@@ -102,7 +102,8 @@ final class PrivacySweep: Job, @unchecked Sendable {  // other threads only carr
         let stores = node.stores
         stores.log.clearFreePages()
         stores.state.emptyWAL { _ in }
-        stores.state.wipeStoredPages(isFinal: node.state.level.has(.finalPageWipe))
+        // At a lower level, a release that does not wipe pages could still open the file again.
+        if node.state.level >= .oldestServed { stores.state.wipeStoredPages() }
         // A burst must not keep deleted words in the search index.
         stores.indexer.resume()
         stores.reportIndexer.emptyWAL(after: stores.state.writtenIndex.rawValue)

@@ -47,9 +47,7 @@ final class ProfilePurge: Job {
     }
 
     private func look() {
-        guard let epoch = node.officeEpoch, node.state.level.has(.profilePurge),
-            node.acceptsChanges
-        else { return start() }
+        guard let epoch = node.officeEpoch, node.acceptsChanges else { return start() }
         if office != epoch { (office, purged) = (epoch, [:]) }
         while let project = round.popFirst() {
             let schema = node.state.customerSchema(of: project)

@@ -30,6 +30,7 @@ package struct ClusterOverview: Encodable {
     @Null var leader: UInt64?
     var term: UInt64
     var level: UInt32
+    var levelRisesAt: String?
     var nodes: [Member]
     var elections: [Election]
     var backup: BackupHealth.View?

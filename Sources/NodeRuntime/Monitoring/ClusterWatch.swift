@@ -13,8 +13,6 @@ import Wire
 /// restarted node learns of earlier elections. Loop's thread only.
 final class ClusterWatch: Job {
     private static let interval: Duration = .seconds(1)
-    /// The only release that does not answer probes.
-    private static let versionWithoutProbes = "0.1.0"
 
     private unowned let node: Node
     /// Newest first.
@@ -41,7 +39,7 @@ final class ClusterWatch: Job {
         return ClusterOverview(
             cluster: node.configuration.cluster.string, node: node.configuration.node.rawValue,
             leader: status.leader?.rawValue, term: status.term.rawValue,
-            level: status.level.rawValue,
+            level: status.level.rawValue, levelRisesAt: node.levelRaiser.plan?.time.text,
             nodes: status.configuration.members.sorted().map { describe($0, status) },
             elections: elections.map {
                 ClusterOverview.Election(
@@ -71,6 +69,7 @@ final class ClusterWatch: Job {
         status.backup = node.host.backups?.health ?? BackupHealth(.unscheduled)
         status.copiesOffSite = node.host.backups?.copiesOffSite == true
         status.offSiteSeenAt = node.offSite.lastSeen
+        status.upgradedAt = node.levelRaiser.upgradedAt
         node.bots.describe(in: &status)
         return status
     }
@@ -103,18 +102,16 @@ final class ClusterWatch: Job {
         let isOwn = id == node.configuration.node
         let isUp = node.peers.isUp(id)
         let shared = status(of: id)
-        let isFirstRelease = isUp && !node.peers.levels(of: id).answersProbes
         let votes = cluster.configuration.voters.contains(id) && !node.rejoiningVoters.contains(id)
         let voterRole = id == cluster.leader ? "leader" : "follower"
-        let room = shared?.room ?? node.replica.room(of: id)
         let clock = node.replica.clockReport.clocks.first { $0.node == id }
         return ClusterOverview.Member(
             node: id.rawValue,
             role: votes ? voterRole : "learner",
             isReachable: isOwn || isUp, isReady: shared?.isReady,
             peer: cluster.configuration.address(of: id).map { String(decoding: $0, as: UTF8.self) },
-            lag: lag(of: id, cluster), disk: room.map { "\($0)" }, diskFreeBytes: shared?.freeBytes,
-            version: isFirstRelease ? Self.versionWithoutProbes : shared?.version,
+            lag: lag(of: id, cluster), disk: shared.map { "\($0.room)" },
+            diskFreeBytes: shared?.freeBytes, version: shared?.version,
             newestLevel: cluster.newestLevels.first { $0.id == id }?.newest.rawValue,
             clockSkewMilliseconds: clock?.skewMilliseconds, reason: shared?.knownReason,
             fault: shared?.fault.map { "\($0)" }, certificateExpiresAt: shared?.certificateExpiresAt
@@ -128,7 +125,7 @@ final class ClusterWatch: Job {
         func lead(_ member: NodeID) -> Int64? {
             member == node.configuration.node ? 0 : node.replica.status(of: member)?.lead
         }
-        // A leader that answers no probes still reports its applied index with each heartbeat.
+        // Before its first probe reply, the leader's heartbeats report its applied index.
         let heard = cluster.heard.map {
             Int64(clamping: $0.rawValue) - Int64(clamping: cluster.applied.rawValue)
         }

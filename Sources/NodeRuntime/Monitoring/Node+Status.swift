@@ -29,10 +29,12 @@ extension Node {
         guard status.configuration.contains(configuration.node) else {
             return "not a member yet; add this node with `roundhouse members add`"
         }
+        if !isLevelServed, let old = peers.oldPeer { return "\(PeerRefusal.tooOld(old))" }
         if let directoryWait { return directoryWait }
         guard isVoter else { return "catching up before becoming a voter" }
         guard status.leader != nil else { return "no leader" }
         if status.isSuspended { return "replicated state differs between nodes" }
+        guard isLevelServed else { return "raising the feature level" }
         if status.role == .leader && officeEpoch == nil { return "elected leader, not active yet" }
         // The leader tells of no more commits than it knows to be here: what others have applied
         // says how far there is to go.
@@ -86,6 +88,7 @@ extension Node {
             search: stores.indexer.indexedThrough, reports: stores.reportIndexer.indexedThrough,
             journal: stores.keeper.copiedIndex)
         view.queuedLogLines = log.queuedLines
+        view.levelRisesAt = levelRaiser.plan?.time.text
         view.backup = clusterWatch.backup
         view.archive = host.backups?.archive.health?.rawValue
         view.restorableSince = host.backups?.archive.restorableSince?.text

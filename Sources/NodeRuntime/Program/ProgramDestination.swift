@@ -134,7 +134,7 @@ final class ProgramDestination: ImmediateDestination {
                     }
                 }
             }
-            if !failed.isEmpty, node.state.level.has(.failingProgramUpdates) {
+            if !failed.isEmpty {
                 node.submit(.program(.failDeliveries(ProjectID(endpoint), failed))) { _ in
                     // If this is lost, the next failure is recorded instead.
                 }
@@ -190,11 +190,9 @@ final class ProgramDestination: ImmediateDestination {
         for (endpoint, each) in Dictionary(grouping: postponed, by: \.key.endpoint) {
             let project = ProjectID(endpoint)
             // The next reminder makes up for a lost one.
-            if node.state.level.has(.failingProgramUpdates) {
-                let backlog = node.state.program(of: project).backlog
-                let ids = each.map(\.value.id).filter { backlog[$0]?.isOverdue == false }
-                if !ids.isEmpty { node.submit(.program(.failDeliveries(project, ids))) { _ in } }
-            }
+            let backlog = node.state.program(of: project).backlog
+            let ids = each.map(\.value.id).filter { backlog[$0]?.isOverdue == false }
+            if !ids.isEmpty { node.submit(.program(.failDeliveries(project, ids))) { _ in } }
             let failure = each.first?.value.postponedBy
             node.submit(.program(.finishDeliveries(project, delivered: [], failure: failure))) {
                 _ in

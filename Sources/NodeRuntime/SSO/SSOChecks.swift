@@ -181,7 +181,7 @@ final class SSOChecks: Job {
         to id: AgentID, _ identity: SSOIdentity, _ tokens: TokenResponse,
         _ registration: OpenIDClient.Registration, _ completion: @escaping (String?) -> Void
     ) {
-        guard node.state.level.has(.accessRuleChecks), mayCheck else { return completion(nil) }
+        guard mayCheck else { return completion(nil) }
         let apply = { [self] (current: OpenIDClient.CurrentClaims?) in
             let (settings, login) = (node.state.ssoSettings, login(of: id))
             let values = current?.claims.ruleValues(settings, of: login, node.log)

@@ -28,18 +28,12 @@ final class FirstAdministrator: Job {
         self.pool = pool
     }
 
-    /// Replacing a password exactly once needs the versions of level 2, which a new cluster reaches
-    /// when all its founding nodes have connected.
-    private var canReplacePassword: Bool { node.state.level.has(.settingVersions) }
-
     /// Watches the state until the link has been printed or is not needed.
     func start() {
         guard node.state.needsWelcome, !hasAnnounced else { return }
         node.after(Self.interval) { [self] in
-            guard node.isVoter, node.role.leader != nil else { return start() }
-            guard node.state.agents.isEmpty else {
-                return canReplacePassword ? whenCurrent { self.announce() } : start()
-            }
+            guard node.isServing, node.role.leader != nil else { return start() }
+            guard node.state.agents.isEmpty else { return whenCurrent { self.announce() } }
             intervalsWithoutAccount += 1
             if intervalsWithoutAccount >= Self.intervalsForLeader { create() }
             guard intervalsWithoutAccount == Self.intervalsForOthers,
@@ -101,9 +95,7 @@ final class FirstAdministrator: Job {
 
     private func announce() {
         let account = node.state.firstAdministrator
-        guard !hasAnnounced, node.state.needsWelcome, account == nil || canReplacePassword else {
-            return
-        }
+        guard !hasAnnounced, node.state.needsWelcome else { return }
         hasAnnounced = true
         let url = PasswordLink(.welcome, for: account, now: node.logTime).url(
             at: node.configuration.publicListener.baseURL, key: node.secrets.active.passwordLinkKey)

@@ -11,7 +11,8 @@ struct NewerLevel: Error, Hashable, CustomStringConvertible {
 
     /// One line for the operator.
     var description: String {
-        "\(file) is at feature level \(level), but this node supports levels up to \(newest); run "
-            + "a newer release on this node. The file was not changed"
+        "\(file) is at feature level \(level), but this node supports levels up to \(newest); "
+            + (level <= .newest ? "remove `newestLevel`" : "run a newer release on this node")
+            + ". The file was not changed"
     }
 }

@@ -195,10 +195,6 @@ package struct LaterAccess {
             let isDone = history.issue(.updateAgent(id, by: nil, fields)).isDone
             if !isDone { change.result = .wouldLockOut }
         }
-        func allowTwoFactor() {
-            let needed = Command.security(.useRecoveryCode(.automatic, "")).level
-            if history.state.level < needed { history.issue(.raiseLevel(to: needed)) }
-        }
         switch (grant, value) {
         case (.account(let id), .suspended):
             let generation = history.state.ssoIdentity(of: id)?.generation ?? 0
@@ -214,10 +210,7 @@ package struct LaterAccess {
         case (.password(let id), .password(let hash, let isTokenManaged)):
             guard history.state.agent(id)?.passwordHash != hash else { return nil }
             let staying = history.state.signIns(of: id).first { latest[.signIn(id, $0.id)] == nil }
-            let signsOut = history.state.level.has(.passwordChangeSignsOut)
-            update(id) {
-                ($0.passwordHash, $0.staying) = (hash, signsOut ? staying?.tokenHash : nil)
-            }
+            update(id) { ($0.passwordHash, $0.staying) = (hash, staying?.tokenHash) }
             history.state.setTokenManaged(isTokenManaged, id)
         case (.twoFactor(let id), .twoFactor(let factor)):
             let old = history.state.twoFactor(of: id)
@@ -225,7 +218,6 @@ package struct LaterAccess {
                 let new = secret(
                     factor?.sealedSecret ?? [], for: old?.sealedSecret ?? [], .twoFactor)
             else { return Change(grant: grant, result: .lacksKey) }
-            allowTwoFactor()
             // This also keeps used codes from working again.
             history.state.replaceTwoFactor(of: id, with: factor, sealedSecret: new)
             if new == old?.sealedSecret, factor?.recoveryHashes == old?.recoveryHashes {
@@ -242,9 +234,7 @@ package struct LaterAccess {
             if change.lost.isEmpty { return nil }
         case (.passwords, .emergencyAdmins(let ids)):
             if !history.state.turnPasswordsOffAgain(except: ids) { change.result = .wouldLockOut }
-        case (.optionalTwoFactor, nil):
-            allowTwoFactor()
-            history.state.requireTwoFactorAgain()
+        case (.optionalTwoFactor, nil): history.state.requireTwoFactorAgain()
         case (.admission, .person(let person)):
             guard history.state.ssoSettings.provider?.issuer == person.issuer,
                 let account = refused[person]
@@ -267,7 +257,7 @@ package struct LaterAccess {
             var new = old
             (new.sealedToken, new.sealedSecret) = (token, webhookSecret)
             guard new != old else { return nil }
-            if history.state.level.has(.uniqueBots) { new.botID = botID }
+            new.botID = botID
             // Another project has the bot at the target.
             if !history.issue(.updateProject(id, by: nil, new)).isDone { change.result = .undone }
         default: return nil

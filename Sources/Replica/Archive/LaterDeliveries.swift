@@ -118,7 +118,7 @@ package struct LaterDeliveries {
                 $0.attempt.result == .delivered
                     && target.delivery(to: $0.hook, after: $0.attempt.sequence - 1)?.sequence
                         == $0.attempt.sequence
-            }.map { HookReport(hook: $0.hook, $0.attempt.limited(to: target.level)) }
+            }
             if !known.isEmpty { reports.append(.hooks(.finishDeliveries(known))) }
         } else if case .finish(let all) = command.of(ConversionCommand.self) {
             let known = all.filter { $0.attempt.result == .delivered && target.awaitsResult($0) }

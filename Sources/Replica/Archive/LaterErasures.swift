@@ -154,9 +154,6 @@ package struct LaterErasures {
                 let by = request.by.flatMap({ target.agent($0) })
                     ?? target.agents.first(where: \.isAdmin)
             else { continue }
-            if !history.state.level.has(.erasure) {
-                history.issue(.raiseLevel(to: Behaviour.erasure.level))
-            }
             let command = Command.erasure(.eraseCustomer(chat.user, of: chat.project, by: by.id))
             if let session = try history.loadSessions(neededBy: command, reading: read) {
                 throw failure("session \(session) is unreadable")

@@ -12,8 +12,7 @@ struct LaterHandovers {
 
     /// Takes a session that has changed.
     mutating func note(_ id: SessionID, in state: RoutingState, target: RoutingState) {
-        guard target.level.has(.unsharedMessages), let session = state.session(id),
-            !session.isErased,
+        guard let session = state.session(id), !session.isErased,
             state.hasProgram(session.project) || target.hasProgram(session.project),
             state.latestSession(project: session.project, user: session.user) == id,
             session.chatKind == .bot, !session.unsharedMessages.isEmpty

@@ -209,6 +209,7 @@ package struct LaterHistory {
             state.skipUpdateIDs(of: project, through: id)
         }
         var history = Continuation(state, at: index, time: time, wall: wall)
+        if target.level < .oldestServed { history.issue(.raiseLevel(to: .oldestServed)) }
         for (_, upgrade) in upgrades.sorted(by: { $0.key < $1.key }) { history.issue(upgrade) }
         deliveries.carry(into: &history)
         var handovers = self.handovers
@@ -221,8 +222,6 @@ package struct LaterHistory {
         let missing = unsubscribes(missingIn: history.state)
         for (chat, by) in missing + (choices.erases ? [] : erasedUnsubscribes)
         where choices.unsubscribes {
-            let needed: Behaviour = by == .customer ? .broadcasts : .unsubscribing
-            if !history.state.level.has(needed) { history.issue(.raiseLevel(to: needed.level)) }
             history.state.unsubscribeAgain(chat, by: by)
         }
         var access = self.access
@@ -237,7 +236,7 @@ package struct LaterHistory {
         history.issue(.advance)
         events.dropRepetitions(in: &history, since: beforeTimers)
         history.issue(.advance)
-        history.write(requests.rows(hasGap: deliveries.hasGap, at: target.level))
+        history.write(requests.rows(hasGap: deliveries.hasGap))
         return history
     }
 }

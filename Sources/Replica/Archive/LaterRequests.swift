@@ -75,14 +75,13 @@ struct LaterRequests {
     }
 
     /// The changes to the target's table of keys. With a gap, any message may have been sent.
-    func rows(hasGap: Bool, at level: FeatureLevel) -> [RowChange] {
+    func rows(hasGap: Bool) -> [RowChange] {
         var (table, rows) = (target, [RowChange]())
         for (_, request) in requests.sorted(by: { $0.key < $1.key })
         where hasGap || request.calls > 0 {
             var answer = request.answer
             let isDone = request.isNotice && request.unsent?.isEmpty == true
             if !isDone { answer.outcome = .refused(.sentBeforeRestore) }
-            if !level.has(.idempotencyShares) { answer.owner = nil }
             table.adopt(answer, rows: &rows)
         }
         return rows

@@ -44,20 +44,6 @@ extension DeskBook {
     }
 }
 
-extension RatingSettings {
-    /// The texts that are new, so that an old one hinders no other edit.
-    package func outboundTexts(notIn old: RatingSettings) -> [(field: String, text: Text)] {
-        let known = Set(old.outboundTexts.map(\.text))
-        return outboundTexts.filter { !known.contains($0.text) }
-    }
-
-    private var outboundTexts: [(field: String, text: Text)] {
-        question.outboundTexts("ratings.question")
-            + commentPrompt.outboundTexts("ratings.commentPrompt")
-            + thanks.outboundTexts("ratings.thanks")
-    }
-}
-
 extension Localized {
     /// Includes what formatting hides or sets apart, such as the targets of links.
     package func outboundTexts(_ field: String, versionsIn prefix: String = "")

@@ -57,12 +57,6 @@ extension Text {
         return pieces
     }
 
-    /// Whether one of these placeholders has a fallback.
-    package func hasFallback(for placeholders: [Placeholder]) -> Bool {
-        pieces(placeholders).count
-            > pieces(placeholders, at: Behaviour.placeholderFallbacks.levelBefore).count
-    }
-
     /// Visits each run of literal text with the placeholder that follows it and its value. The
     /// last run has neither.
     private func forEachPiece(

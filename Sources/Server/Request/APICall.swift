@@ -134,11 +134,10 @@ struct APICall: ContextUser {
             else { return respondNothing() }
             return refuse(refused(refusal) ?? problem(refusal, of: command))
         }
-        let given = !node.level.has(.auditedTokens) ? asked : asked.given(by: caller.token)
-        node.submit(given, key: key) { answer in
+        node.submit(asked.given(by: caller.token), key: key) { answer in
             var answer = answer
             // The cluster takes a retry for another request if the first attempt's fingerprint was
-            // made with another cluster key, or with none.
+            // made with another cluster key.
             if case .applied(let index, .refused) = answer, let earlier = try? earlierOutcome {
                 answer = .applied(index: index, earlier)
             }

@@ -26,7 +26,6 @@ struct CancelHandlers: Handlers {
         guard (1...APICall.maxKeyBytes).contains(name.count) else {
             throw .invalidField("key", .length, "must be 1 to \(APICall.maxKeyBytes) bytes long.")
         }
-        guard node.level.has(.requestCancellation) else { throw .needsLevel }
         let command = Command.requests(.cancel(by: call.caller.agent))
         context.commit(command, key: call.cancellationKey(name), call.exchange) { outcome in
             switch outcome {

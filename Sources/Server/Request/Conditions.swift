@@ -75,7 +75,7 @@ extension APICall {
         _ session: SessionID, _ command: Command
     ) throws(Problem) -> Command {
         let seen = try matching ?? context.read { $0.session(session)?.version }
-        guard node.level.has(.conditionalReplies), let seen else { return command }
+        guard let seen else { return command }
         return .ifUnchanged(since: seen, command)
     }
 

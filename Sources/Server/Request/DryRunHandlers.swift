@@ -4,7 +4,7 @@ import Routing
 import Wire
 
 /// `POST /api/v1/dry-run`: runs the handler of another operation, but tries its command on a copy
-/// of the state. It is a route of its own so that an older node cannot mistake it for a change.
+/// of the state.
 struct DryRunHandlers: Handlers {
     let context: APIContext
     /// The routes own this handler, and `APIServer` owns the routes.

@@ -8,9 +8,9 @@ import Wire
 /// The `Idempotency-Key` header. The cluster stores a hash of the account and the key, and a
 /// fingerprint of the request. A request may contain a password, so its fingerprint is a MAC.
 ///
-/// From level 6, the fingerprint has three parts: 16 bits of a hash of the method and path, 16 bits
-/// that identify the cluster key, and 32 bits of the MAC. The first two still identify a retry
-/// after that cluster key was lost.
+/// The fingerprint has three parts: 16 bits of a hash of the method and path, 16 bits that identify
+/// the cluster key, and 32 bits of the MAC. The first two still identify a retry after that cluster
+/// key was lost.
 extension APICall {
     /// The request header with the client's own name for a change that it may repeat.
     static let keyHeader = "Idempotency-Key"
@@ -18,9 +18,6 @@ extension APICall {
     static let maxKeyBytes = 128
     /// A larger body counts by its hash.
     static let hashedBodyBytes = 256 << 10
-    /// Below level 4, a retry may reach a node of release 0.2.0, which knows only unkeyed
-    /// fingerprints. Requests under these paths have no credentials and keep that form.
-    private static let pathsWithoutSecrets = ["/api/v1/sessions/", "/api/v1/outbox/"]
 
     /// Runs a handler, after hashing a large body off the loop if the request has a key.
     func withBodyHash(_ handler: @escaping (APICall) throws(Problem) -> Void) throws(Problem) {
@@ -38,21 +35,12 @@ extension APICall {
 
     /// The key to propose with this request; nil if the client sent none.
     var requestKey: RequestKey? {
-        get throws(Problem) {
-            guard let hashes = try hashes else { return nil }
-            if node.level.has(.labelledRequestKeys) {
-                return hashes.labelledKey(under: context.requestKey)
-            }
-            let path = exchange.request.path
-            let isUnkeyed =
-                !node.level.has(.keyedRequestHashes)
-                && Self.pathsWithoutSecrets.contains { path.starts(with: $0.utf8) }
-            return hashes.key(under: isUnkeyed ? nil : context.requestKey)
-        }
+        get throws(Problem) { try hashes?.labelledKey(under: context.requestKey) }
     }
 
     /// The stored outcome of this same request, as far as this node knows. The first attempt may
-    /// have been fingerprinted under another cluster key, a lost one, or none.
+    /// have been fingerprinted under another cluster key or a lost one, or stored below level 6,
+    /// where the fingerprint was a plain MAC or hash.
     var earlierOutcome: Outcome? {
         get throws(Problem) {
             guard let hashes = try hashes else { return nil }

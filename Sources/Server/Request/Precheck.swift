@@ -2,8 +2,8 @@ import APIModels
 import NodeRuntime
 import Routing
 
-/// Checks before a proposal, for rules that `apply` cannot enforce: because they need a decrypted
-/// secret, or because the cluster's feature level is too low.
+/// Checks before a proposal, for rules that `apply` cannot enforce because they need a decrypted
+/// secret.
 extension APICall {
     /// Returns the reason to refuse a request, if there is one.
     typealias Precheck = () -> Problem?

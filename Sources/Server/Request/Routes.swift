@@ -94,7 +94,7 @@ final class Routes {
             case .found(_, let name, let parts) = router.match(.post, head.request.routeSegments),
             let upload = uploads[name]
         else { return body.refuse(HTTPFront.tooLarge) }
-        guard context.node.isVoter else { return refuse(body, .joining) }
+        guard context.node.isServing else { return refuse(body, .joining) }
         context.whenNewEnough(head, about: parts.first) { [self] result in
             do throws(Problem) {
                 _ = try result.get()

@@ -23,7 +23,11 @@ public final class DataDirectory: Sendable {
     ///
     /// The lock is on `lock` in the directory and belongs to the open file, so it ends with the
     /// process, however that ends. Network file systems may not keep it.
-    public static func open(_ path: String) throws(StorageError) -> DataDirectory {
+    ///
+    /// Opening erases the `note` unless `keepsNote` is set, and earlier releases always do.
+    public static func open(_ path: String, keepsNote: Bool = false) throws(StorageError)
+        -> DataDirectory
+    {
         try makeDirectories(path)
         let lockPath = path + "/lock"
         let descriptor = Glibc.open(lockPath, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
@@ -38,10 +42,25 @@ public final class DataDirectory: Sendable {
             throw StorageError(
                 .locked, file: path, "another process\(holder) is using this data directory")
         }
-        let number = Array("\(getpid())\n".utf8)
-        // Only for the message above: a lock without the number still holds.
-        if ftruncate(descriptor, 0) == 0 { _ = pwrite(descriptor, number, number.count, 0) }
-        return DataDirectory(path: path, descriptor: descriptor)
+        let directory = DataDirectory(path: path, descriptor: descriptor)
+        directory.write(note: keepsNote ? directory.note : "")
+        return directory
+    }
+
+    /// The line after the process ID in the lock file; empty if there is none.
+    public var note: String {
+        var buffer = [UInt8](repeating: 0, count: Self.maxLockBytes)
+        let count = max(0, pread(descriptor, &buffer, buffer.count, 0))
+        let lines = buffer.prefix(count).split(separator: UInt8(ascii: "\n"))
+        return lines.dropFirst().first.map { String(decoding: $0, as: UTF8.self) } ?? ""
+    }
+    private static let maxLockBytes = 256
+
+    /// Replaces the note, which must not begin with a number. A failure or a power cut can lose it.
+    public func write(note: String) {
+        let bytes = Array("\(getpid())\n\(note.isEmpty ? "" : note + "\n")".utf8)
+        // A lock without the process ID still holds.
+        if ftruncate(descriptor, 0) == 0 { _ = pwrite(descriptor, bytes, bytes.count, 0) }
     }
 
     /// Throws when `open` could not create or write to the directory. Changes nothing.

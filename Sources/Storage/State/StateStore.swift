@@ -122,17 +122,15 @@ public final class StateStore: Sendable {
     }
 
     /// See `Database.wipeStored`; its failures leave this store alone. The file remembers the end
-    /// of a pass that `isFinal`, and later passes end at once.
-    func wipeStored(_ pages: Range<Int>, isFinal: Bool) throws(StorageError) -> Bool {
+    /// of a pass, and later passes end at once.
+    func wipeStored(_ pages: Range<Int>) throws(StorageError) -> Bool {
         try withFile { (file) throws(StorageError) in
             let database = file.database
             if try database.integer(from: "PRAGMA application_id") == Self.wipedID { return false }
             if try database.wipeStored(pages) { return true }
-            if isFinal {
-                // The wiped pages must be on the disk before the record of them.
-                try database.syncFile()
-                try database.execute("PRAGMA application_id=\(Self.wipedID)")
-            }
+            // The wiped pages must be on the disk before the record of them.
+            try database.syncFile()
+            try database.execute("PRAGMA application_id=\(Self.wipedID)")
             return false
         }
     }

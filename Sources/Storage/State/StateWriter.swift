@@ -64,7 +64,6 @@ public final class StateWriter: Sendable {
         /// The next page; nil once the pass is complete.
         var page: Int? = 0
         var due = Int64.max
-        var isFinal = false
     }
     private struct Amendment: Sendable {
         var rows: @Sendable () throws(StorageError) -> [RowChange]
@@ -201,11 +200,10 @@ public final class StateWriter: Sendable {
 
     /// Wipes the unused space of pages that an earlier release wrote, step by step between the
     /// writes; see `PageWiper`. Resumes after a failure, and does nothing after a complete pass.
-    /// `isFinal`: no earlier release can open the file again, so no later start needs a pass.
-    public func wipeStoredPages(isFinal: Bool = false) {
+    public func wipeStoredPages() {
         queue.withLock { queue in
             guard queue.wipe.page != nil else { return ((), notify: false) }
-            (queue.wipe.due, queue.wipe.isFinal) = (0, isFinal)
+            queue.wipe.due = 0
             return ((), notify: true)
         }
     }
@@ -389,9 +387,8 @@ public final class StateWriter: Sendable {
     }
 
     private static func wipe(from page: Int, _ store: StateStore, _ queue: Monitor<Queue>) {
-        let isFinal = queue.read { $0.wipe.isFinal }
         // The scrub and the checkpoints report a failing disk.
-        let hasMore = try? store.wipeStored(page..<page + Wipe.pages, isFinal: isFinal)
+        let hasMore = try? store.wipeStored(page..<page + Wipe.pages)
         queue.update { queue in
             if let hasMore { queue.wipe.page = hasMore ? page + Wipe.pages : nil }
             queue.wipe.due = hasMore == true ? monotonicNanoseconds() + Wipe.pause : .max

@@ -91,8 +91,7 @@ struct ArchiveRestore {
             adoptsKey
             ? try evidence.replacement(keyFile: keyFile)
             : try evidence.verifiedSecrets(keyFile: keyFile)
-        let history = try replay.continuation(
-            choices, secrets: secrets, newest: configuration.newestLevel)
+        let history = try replay.continuation(choices, secrets: secrets)
         report.show(history.accessChanges)
         print(isRehearsal ? Backup.rehearsalNotes : consequences)
         if adoptsKey, !evidence.proves(secrets) {

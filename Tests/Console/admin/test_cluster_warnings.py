@@ -222,3 +222,21 @@ def test_the_cluster_page_warns_until_a_node_has_a_backup(office, tmp_path):
     expect(warning).to_contain_text("No node has copied backups off-site since", timeout=30_000)
     expect(phone.locator(".clusterbackups")).to_contain_text("没有节点将备份复制到异地", timeout=30_000)
     check(phone, "off-site-warning-phone")
+
+
+def test_the_cluster_page_says_until_when_a_rollback_works(new_office):
+    office = new_office(2, newestLevel=7)
+
+    def upgrade(node):
+        node.stop()
+        node.path.write_text(json.dumps(node.configuration | {"newestLevel": None}))
+        office.cluster.start()
+
+    upgrade(office.cluster[1])
+    page = office.desk_of_admin(at="#/admin/cluster")
+    expect(page.locator(".tiles")).to_contain_text("72 hours after the last node is upgraded")
+    upgrade(office.cluster[2])
+    expect(page.locator(".tiles")).to_contain_text("A rollback works until then")
+    phone = office.desk_of_admin(at="#/admin/cluster", **CHINESE_PHONE)
+    expect(phone.locator(".tiles")).to_contain_text("自动提升至级别 8")
+    assert phone.evaluate(FITS)

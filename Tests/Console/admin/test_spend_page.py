@@ -338,12 +338,3 @@ def test_large_amounts_and_long_names_stay_readable_on_a_phone(office):
         return digits.getClientRects().length;
     }""") == 1
     assert page.locator(".returns td").first.bounding_box()["width"] < 180
-
-
-def test_level_5_offers_no_link_for_a_campaign(new_office):
-    page = open_page(new_office(newestLevel=5))
-    page.get_by_role("button", name="Import spend").click()
-    day = f"{datetime.now(UTC) - timedelta(2):%F}"
-    choose(page, f"Date,Campaign,Cost (USD)\n{day},ad-1,12.00\n{day},Hiring,35.50\n".encode())
-    expect(page.get_by_text("Entries: 1. New or changed: 1.")).to_be_visible()
-    expect(page.get_by_label("Link of Hiring")).to_have_count(0)

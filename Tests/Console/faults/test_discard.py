@@ -156,23 +156,3 @@ def test_files_notes_and_edits_are_settled_at_once(desk, office):
     expect(dialog).to_have_count(0)
     assert held.deliver() == "cancelled"
     wait_until("the edit arrives", lambda: received(office) == ["50"])
-
-
-def test_below_level_4_the_page_says_that_a_discarded_reply_may_arrive(new_office):
-    office = new_office(newestLevel=3)
-    page = desk_at(office)
-    page.route("**/reply", lambda route: route.abort())
-    send(page, "500")
-    page.get_by_role("button", name="Discard").click()
-    dialog = page.get_by_role("dialog", name="The message may still arrive")
-    dialog.get_by_role("button", name="Remove anyway").click()
-    expect(page.locator(".message.pending")).to_have_count(0)
-
-    held = Held(office, page, "**/remarks")
-    open_note(page).fill("Once")
-    for name in ("Save team note", "Try again"):
-        page.get_by_role("button", name=name).click()
-        expect(page.locator(".notice")).to_contain_text("It may still arrive")
-    assert held.deliver() is None
-    history = office.admin.history(office.session_of(MARTA)["id"])
-    assert sum(item.get("text") == "Once" for item in history) == 1

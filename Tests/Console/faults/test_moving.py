@@ -97,12 +97,13 @@ def test_read_marks_and_dismissed_warnings_move_along(new_office):
     expect(warning.filter(has_text="reassigned")).to_have_count(0)
 
 
-def test_preferences_move_along_at_level_2_and_an_unready_node_costs_no_draft(new_office):
-    office = new_office(3, newestLevel=2)
+def test_unsaved_preferences_move_along_and_an_unready_node_costs_no_draft(new_office):
+    office = new_office(3)
     page = console(office)
     view = page.evaluate("location.hash")
     page.evaluate("location.hash = '#/admin/account'")
-    expect(page.get_by_text("saved in this browser")).to_be_visible()
+    page.route("**/me/preferences", lambda route: route.fulfill(
+        status=503, json={"code": "overloaded", "title": "Overloaded"}))
     page.get_by_label("Theme").select_option("Dark")
     page.get_by_label("Send messages with").select_option("no")
     page.evaluate("view => { location.hash = view; }", view)

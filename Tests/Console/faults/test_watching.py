@@ -90,7 +90,7 @@ def test_the_list_of_all_sessions_catches_up_also_after_a_reconnection(office, m
     mia.wait_for_watch(shows_all=False)
     write_unseen(office, mia, "Third question")
     mia.cut()
-    # The next node ignores `watch`, as release 0.2.0 does.
+    # The next node does not get `watch`.
     mia.held = []
     mia.mend()
     show(mia, "all")

@@ -85,9 +85,3 @@ def test_the_api_merges_bounds_and_keeps_preferences_without_auditing_them(offic
     assert office.admin.get("/api/v1/me")["preferences"] == {"b": "2", "c": "3"}
     office.cluster.settle()
     assert office.admin.get("/api/v1/audit")["items"] == audit
-
-
-def test_level_2_stores_no_preferences(new_office):
-    admin = new_office(newestLevel=2).admin
-    assert "preferences" not in admin.get("/api/v1/me")
-    assert admin.attempt("PUT", PATH, {"preferences": {"a": "1"}}).json()["code"] == "needs_level"

@@ -1,7 +1,5 @@
 """The Features tab, and the tabs and pages that it adds."""
 
-from collections.abc import Callable
-
 from accessibility import violations
 from office import Office
 from playwright.sync_api import Locator, Page, expect
@@ -88,18 +86,6 @@ def test_a_switch_that_was_not_saved_goes_back(office: Office) -> None:
     switch(page, "Menu").click()
     expect(page.get_by_text("The feature was not changed")).to_be_visible()
     expect(switch(page, "Menu")).not_to_be_checked()
-
-
-def test_level_4_lists_every_feature(new_office: Callable[..., Office]) -> None:
-    office = new_office(newestLevel=4)
-    page = office.desk_of_admin(at=address(office))
-    expect(page.get_by_text("All features are shown until")).to_be_visible()
-    expect(tabs(page)).to_have_count(len(PLAIN_TABS) + 8)
-    expect(pages(page)).to_have_count(len(PLAIN_PAGES) + 3)
-    expect(switch(page, "Menu")).to_be_disabled()
-    refused = office.admin.attempt(
-        "PUT", f"/api/v1/projects/{office.project}", {"features": ["menu"]})
-    assert refused.json()["code"] == "needs_level"
 
 
 def test_a_phone_unfolds_the_tabs_under_their_headings(office: Office) -> None:

@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta
 
 from accessibility import violations
 from playwright.sync_api import expect
-from steps import open_session, read_session, send, shows, wait_connected
+from steps import open_session, read_session, send, wait_connected
 
 
 def snooze_dialog(page):
@@ -97,16 +97,6 @@ def test_a_snooze_buries_no_edit(inbox):
     expect(chat.page.locator(".session")).to_contain_text("Main Street 7")
     dialog.get_by_role("button", name="Tomorrow").click()
     expect(chat.page.locator(".notice")).to_contain_text("Session not snoozed")
-
-
-def test_below_level_5_a_snooze_that_buried_a_message_is_undone(new_office):
-    office = new_office(newestLevel=4)
-    page = shows(office, "Hello")
-    dialog = snooze_dialog(page)
-    expect(dialog).to_be_visible()
-    office.customer_writes("Marta Kowalska", "It is urgent", user=77)
-    dialog.get_by_role("button", name="Tomorrow").click()
-    expect(page.locator(".log")).to_contain_text("Woken by you")
 
 
 def test_an_hour_is_counted_by_the_clock_of_the_node(office):

@@ -285,12 +285,3 @@ def test_tombstones_survive_a_restart(desk, node):
     node.start()
     assert statuses() == before
     assert click(desk).status == 410
-
-
-def test_level_2_refuses(new_cluster, standin):
-    cluster = new_cluster(nodes=1, telegram=standin.url, changes={"newestLevel": 2})
-    desk = Desk(cluster, standin, ["Ana"], links=["ad"])
-    for path in (f"projects/{desk.id}", f"links/{desk.seeded.links[0]['id']}",
-                 f"agents/{desk.ids['Ana']}"):
-        for method, end in [("POST", "/archive"), ("POST", "/restore"), ("DELETE", "")]:
-            assert code(desk.admin, method, f"{V1}/{path}{end}") == "needs_level"

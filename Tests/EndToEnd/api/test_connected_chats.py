@@ -6,8 +6,6 @@ import pytest
 from command import admin_json
 from connected_chats import business_account, client_group, enable_chats, new_person
 from desk import Desk
-from driver.waiting import wait_until
-from held_levels import start_at
 
 
 @pytest.fixture(scope="module")
@@ -130,18 +128,3 @@ def test_a_managers_console_learns_of_a_request(desk):
     told = feed.wait_for(
         "the console is told", lambda event: "chatRequests" in event.get("project", {}))
     assert (told["type"], told["project"]["chatRequests"]) == ("project", 1)
-
-
-def test_level_4_refuses_the_setting(new_cluster):
-    cluster, admin = start_at(4, new_cluster)
-    wait_until("level 4", lambda: int(cluster[1].status()["level"]) == 4)
-    new = {"name": "Shop", "botUsername": "shop_bot"}
-    assert refusal(admin, "POST", "/api/v1/projects", new | {"chats": {"groups": True}}) == (
-        409, "needs_level")
-    path = f"/api/v1/projects/{admin.post('/api/v1/projects', new)['id']}"
-    for kind in ("business", "groups"):
-        assert refusal(admin, "PUT", path, {"chats": {kind: True}}) == (409, "needs_level")
-    # A client that writes back the defaults is not refused.
-    off = {"business": False, "groups": False}
-    assert admin.attempt("PUT", path, {"chats": off}).status == 200
-    assert admin.get(path).get("chats", off) == off

@@ -97,13 +97,6 @@ def test_the_command_lists_the_attempts(start, receiver):
     assert "OUTCOME" in heading and f" {delivery} ping 1 gone 410 " in " ".join(row.split())
 
 
-def test_below_level_4_events_are_delivered_without_a_history(start):
-    hook = start(newestLevel=3)
-    hook.ping()
-    wait_until("it is counted", lambda: hook.desk.admin.get(hook.path)["delivered"] == 1)
-    assert hook.desk.admin.attempt("GET", f"{hook.path}/attempts").json()["code"] == "needs_level"
-
-
 def test_the_telegram_proxy_is_not_used(start, receiver, tmp_path):
     with Proxy("http", tmp_path) as proxy:
         hook = start(telegram={"proxy": proxy.url})

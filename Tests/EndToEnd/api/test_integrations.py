@@ -14,11 +14,8 @@ JSON = {"Content-Type": "application/json"}
 @pytest.fixture(scope="module")
 def desk(module_cluster, standin):
     """Ana answers and manages; Wei answers. The tests list everything and move the clocks."""
-    desk = Desk(module_cluster(nodes=3, telegram=standin.url), standin, ["Ana", "Wei"],
+    return Desk(module_cluster(nodes=3, telegram=standin.url), standin, ["Ana", "Wei"],
                 permissions=["view", "reply", "transfer", "manage"])
-    # A new cluster is raised by its leader; tokens come with the second level.
-    assert desk.admin.get("/api/v1/cluster")["level"] >= 2
-    return desk
 
 
 def make_token(desk, *scopes, agent="Ana"):

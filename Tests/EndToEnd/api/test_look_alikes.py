@@ -8,7 +8,8 @@ import subprocess
 import pytest
 from driver.api import request
 from driver.processes import binary
-from held_levels import NEWEST, allow_newest, outcome, start_at
+from held_levels import outcome, signed_in, start_signed_in
+from make_fixture import FIXTURES, cluster_over
 
 NUMBERS = itertools.count(1000)
 TAKEN = "already_exists"
@@ -33,13 +34,12 @@ def run(cluster, *words):
 
 @pytest.fixture(scope="module")
 def newest(module_cluster):
-    return start_at(NEWEST, module_cluster, nodes=3)
+    return start_signed_in(module_cluster, nodes=3)
 
 
-@pytest.fixture(scope="module", params=[3, NEWEST])
-def admin(request, module_cluster):
-    return (start_at(3, module_cluster) if request.param == 3
-            else request.getfixturevalue("newest"))[1]
+@pytest.fixture
+def admin(newest):
+    return newest[1]
 
 
 def test_a_bot_has_one_project_until_that_is_deleted(admin):
@@ -123,9 +123,10 @@ def test_an_import_refuses_a_look_alike(newest, tmp_path, codes):
 
 
 def test_a_token_from_before_level_4_keeps_its_bot(new_cluster):
-    cluster, admin = start_at(3, new_cluster)
-    bot, _ = project(admin)
-    allow_newest(cluster)
-    assert run(cluster, "level", "raise", "--config", cluster[1].path).returncode == 0
+    cluster = cluster_over(FIXTURES / "level-3", new_cluster)
+    cluster.start()
+    admin = signed_in(cluster)
+    # The bot of the first desk that the fixture's recording made.
+    bot = 700_000_001
     twin = {"name": "Twin", "botUsername": "other_bot", "token": token(bot, "B")}
     assert outcome(admin, "POST", "/projects", twin) == TAKEN

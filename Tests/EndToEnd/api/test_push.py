@@ -16,7 +16,7 @@ from driver.api import Api
 from driver.configuration import write_secret
 from driver.processes import binary
 from driver.waiting import wait_until
-from held_levels import outcome, start_at
+from held_levels import outcome, start_signed_in
 from push_service import PushService, encode
 
 PUSH, DEVICES = "/api/v1/me/push", "/api/v1/me/push/devices"
@@ -236,13 +236,10 @@ def test_api_tokens_have_no_devices(desk, service):
         assert answer.status == 403, answer.body
 
 
-@pytest.mark.parametrize("level, code", [(3, "needs_level"), (4, "private_address")])
-def test_a_device_needs_level_4_and_a_public_endpoint(new_cluster, service, level, code):
-    cluster, admin = start_at(level, new_cluster)
-    if level == 4:
-        cluster.wait_level()
+def test_a_device_needs_a_public_endpoint(new_cluster, service):
+    _, admin = start_signed_in(new_cluster)
     assert admin.get(PUSH) == {"available": False, "publicKey": None, "devices": []}
-    assert outcome(admin, "POST", "/me/push/devices", service.subscribe().json) == code
+    assert outcome(admin, "POST", "/me/push/devices", service.subscribe().json) == "private_address"
 
 
 def test_devices_and_waiting_notifications_survive_key_rotation_and_failover(

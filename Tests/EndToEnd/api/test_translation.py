@@ -12,7 +12,6 @@ from driver import telegram
 from driver.api import request
 from driver.translation import KEY, NODE_SETTINGS, FakeTranslator
 from driver.waiting import wait_until
-from held_levels import start_at
 
 GERMAN, ENGLISH = "Wo ist meine Bestellung?", "Where is my order?"
 OWN_WORDS = {"text": "Zebras are in stock", "language": "en"}
@@ -212,21 +211,6 @@ def test_the_session_stores_the_language_of_the_whole_conversation_and_a_choice(
     for choice, stored in [("pt-BR", "pt-br"), ("off", "off"), ("auto", None)]:
         assert shop.ana.put(path, {"language": choice})["replyLanguage"]["chosen"] == stored
     assert shop.desk.browser("Wei").attempt("PUT", path, {"language": "de"}).status == 404
-
-
-def test_below_level_5_the_language_is_derived_but_not_stored(new_cluster, standin):
-    cluster, _ = start_at(4, lambda nodes, changes: new_cluster(
-        nodes, telegram=standin.url, changes=changes | NODE_SETTINGS))
-    wait_until("level 4", lambda: int(cluster[1].status()["level"]) == 4)
-    shop = Shop(cluster, standin)
-    shop.reset()
-    shop.writes(GERMAN)
-    assert states(shop.translate(0)) == ["translated"]
-    path = f"{shop.path}/translations/language"
-    assert shop.ana.get(path) == {"detected": "de", "chosen": None}
-    assert "replyLanguage" not in shop.ana.get(shop.path)
-    assert problem(shop.ana.attempt("PUT", path, {"language": "es"})) == (409, "needs_level")
-    shop.desk.close()
 
 
 def test_a_misjudged_message_and_a_colleagues_reply_are_translated_on_request(shop):

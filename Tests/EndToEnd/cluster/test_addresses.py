@@ -10,7 +10,7 @@ import pytest
 from bulk_writes import SHORT_LOG, compact_logs
 from desk import Desk
 from driver.processes import binary
-from driver.waiting import free_ports, wait_until
+from driver.waiting import free_ports
 from node_control import new_joiner, start_nodes, wait_serving
 from storm import shim
 
@@ -130,7 +130,6 @@ def test_a_cluster_of_names_that_appear_late_and_move(new_cluster, hosts):
     hosts.attach(four)
     four.start()
     operations = two.operations.replace("127.0.0.1", "operations.test")
-    wait_until("level 3", lambda: two.status()["level"] >= 3)
     assert "next unused node ID: 4" in hosts.members(one, "list", "--operations", operations)
     hosts.members(one, "add", 4, address.upper(), "--wait", "--operations", operations)
     wait_connected(cluster)
@@ -146,7 +145,6 @@ def test_a_cluster_of_names_that_appear_late_and_move(new_cluster, hosts):
 def test_every_member_moves_although_one_is_down(new_cluster, hosts):
     cluster = new_cluster(nodes=3, changes=SHORT_LOG)
     one, two, three = cluster.nodes
-    wait_until("level 3", lambda: all(node.status()["level"] >= 3 for node in cluster.nodes))
     desk = Desk(cluster, None, ["Ana"])
     hosts.set("moved.test", "127.0.0.1")
     moved = {number: f"moved.test:{port}" for number, port in enumerate(free_ports(3), 1)}
@@ -185,27 +183,6 @@ def test_every_member_moves_although_one_is_down(new_cluster, hosts):
     for bad in ("moved.test", "10.0.1:7081", "a b:7081", "moved.test:0", "0.0.0.0:7081"):
         assert "address" in hosts.members(one, "update", 2, bad, code=os.EX_USAGE)
     assert stored(one) == moved
-
-
-def test_level_2_stores_nothing_that_the_first_release_cannot_use(new_cluster, hosts):
-    def start(name=None):
-        cluster = new_cluster(nodes=1, start=False, changes={"newestLevel": 2})
-        [node] = cluster.nodes
-        if name:
-            configure(node, members=listed({1: f"{name}:{peer_port(node)}"}))
-        hosts.attach(node)
-        cluster.start()
-        return node
-
-    node = start()
-    before = stored(node)
-    for words in (("add", 2, "node2.test:1"), ("update", 1, f"127.0.0.2:{peer_port(node)}")):
-        assert "roundhouse level raise" in hosts.members(node, *words, code=os.EX_TEMPFAIL)
-    assert stored(node) == before
-
-    named = start("node1.test")
-    assert "cannot resolve node1.test" in hosts.members(
-        named, "add", 2, f"127.0.0.1:{free_ports(1)[0]}", code=os.EX_TEMPFAIL)
 
 
 def test_without_tls_a_name_must_resolve_to_loopback(new_cluster, hosts):

@@ -10,7 +10,6 @@ from clicks import BROWSER, clicks_on_disk
 from desk import Desk, new_user
 from driver.api import request
 from driver.processes import binary
-from driver.waiting import wait_until
 from node_control import start_nodes
 
 DAY = 86_400
@@ -169,7 +168,7 @@ def test_a_single_clock_that_is_behind_does_not_backdate_clicks(new_clocked_desk
 
 
 def test_log_time_that_is_ahead_is_set_back(new_clocked_desk):
-    desk = new_clocked_desk(3, ahead=40 * DAY, newestLevel=2)
+    desk = new_clocked_desk(3, ahead=40 * DAY)
     cluster = desk.cluster
     code = link_until_tomorrow(desk)
     earlier = new_user()
@@ -180,13 +179,6 @@ def test_log_time_that_is_ahead_is_set_back(new_clocked_desk):
         metric(node, "roundhouse_log_time_skew_ms") > DAY
         and metric(node, "roundhouse_cluster_clock_skew_max_ms") < DAY for node in cluster.nodes))
     assert click(desk, cluster[1], code) == 410
-    refused = roundhouse(cluster[1], "clock", "sync")
-    assert refused.returncode == 75 and "roundhouse level raise" in refused.stderr
-
-    for node in cluster.nodes:
-        node.path.write_text(node.path.read_text().replace('"newestLevel": 2', '"newestLevel": 3'))
-        restart(node, 0)
-    wait_until("level 3", lambda: roundhouse(cluster[1], "level", "raise").returncode == 0)
     follower = next(node for node in cluster.nodes if node is not cluster.leader())
     done = roundhouse(follower, "clock", "sync")
     assert done.returncode == 0, done.stderr

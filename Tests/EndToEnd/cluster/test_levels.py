@@ -1,16 +1,15 @@
-"""Releases of two feature levels: old data, upgrades while traffic flows, releases too old."""
+"""The data directory of each feature level opens with this build, and its work goes on."""
 
 import contextlib
 import json
-import pathlib
 import re
 import subprocess
 import time
 
 import pytest
-from desk import Desk, new_update_id, new_user
+from desk import new_update_id, new_user
 from driver import outcomes, telegram
-from driver.api import Api, ApiError, request
+from driver.api import Api, request
 from driver.bot_api import PROGRAM_PATH, BotApi
 from driver.processes import binary
 from driver.seeding import SECRET
@@ -27,20 +26,17 @@ from fixture_level_7 import (
     problems_of,
     start_text,
 )
-from held_levels import NEWEST
-from make_fixture import cluster_over, facts_of, facts_since_level_3, make
+from held_levels import NEWEST, OLDEST_SERVED
+from make_fixture import FIXTURES, cluster_over, facts_of, facts_since_level_3, make
 from node_control import new_joiner
 from release_recordings import without_new_fields
 from setup_folders import roundhouse
 
-OUTDATED = 76
 # Beyond the update ids and users of the fixture.
 NEW = 10_000
-NOT_NOW = 75
 DAY = 86_400
 # 2026-01-01, in seconds since 1970.
 BEFORE_ALL_RECORDINGS = 1_767_225_600
-FIXTURES = pathlib.Path(__file__).resolve().parents[2] / "Fixtures"
 LATER = sorted(FIXTURES.glob("level-[2-9]"))
 SINCE_LEVEL_4 = sorted(FIXTURES.glob("level-[4-9]"))
 SINCE_LEVEL_5 = sorted(FIXTURES.glob("level-[5-9]"))
@@ -56,14 +52,6 @@ def level(node, *words):
     return subprocess.run(
         [binary("roundhouse"), "level", *words, "--config", node.path], capture_output=True,
         text=True, timeout=60)
-
-
-def hold_back(node, newest):
-    """The node's release is to know no level above this one; None: all that it knows."""
-    node.configuration.pop("newestLevel", None)
-    if newest:
-        node.configuration["newestLevel"] = newest
-    node.path.write_text(json.dumps(node.configuration, indent=2) + "\n")
 
 
 def force_offline(api, agent):
@@ -106,7 +94,7 @@ def test_data_of_level_1_is_opened_served_raised_and_goes_on(old_node, rows):
     old_node.start()
     old_node.wait_ready()
     status = old_node.status()
-    assert (status["level"], status["newestLevel"]) == (1, NEWEST)
+    assert (status["level"], status["newestLevel"]) == (OLDEST_SERVED, NEWEST)
     admin = Api(old_node.url)
     admin.sign_in("admin", "password of admin")
 
@@ -132,15 +120,10 @@ def test_data_of_level_1_is_opened_served_raised_and_goes_on(old_node, rows):
         assert sessions() == expected
 
     write(new_user() + NEW)
-    with pytest.raises(ApiError) as caught:
-        force_offline(admin, "5")
-    assert (caught.value.status, caught.value.code) == (409, "needs_level")
-    assert "roundhouse level raise" in caught.value.problem["hint"]
-    assert "onlineSeconds" not in admin.get("/api/v1/agents")["items"][0]
+    assert force_offline(admin, "5")["onlineSeconds"] == 0
 
     raised = level(old_node, "raise")
     assert (raised.returncode, raised.stdout) == (0, f"the cluster is at feature level {NEWEST}\n")
-    assert force_offline(admin, "5")["onlineSeconds"] == 0
     write(new_user() + NEW)
     old_node.stop()
     old_node.start()
@@ -162,7 +145,7 @@ def test_data_of_a_later_level_is_opened_served_and_goes_on(old_node, rows):
         (old_node.data / "state.db").unlink()
     old_node.start()
     old_node.wait_ready()
-    assert old_node.status()["level"] == kept["level"]
+    assert old_node.status()["level"] == max(kept["level"], OLDEST_SERVED)
     admin = Api(old_node.url)
     admin.sign_in("admin", "password of admin")
     assert facts_of(admin, kept["project"]) == kept["facts"]
@@ -341,12 +324,9 @@ def check_level_7(node, admin, kept):
 
 @pytest.mark.quick
 @pytest.mark.parametrize("old_cluster", SINCE_LEVEL_4, ids=name_of, indirect=True)
-@pytest.mark.parametrize("raised", [False, True], ids=["at its level", "raised"])
-def test_conversations_in_progress_go_on(old_node, raised):
+def test_conversations_in_progress_go_on(old_node):
     kept, admin = start_when_recorded(old_node)
     made = kept["made4"]
-    if raised:
-        assert level(old_node, "raise").returncode == 0
 
     def act(name, role, button=None, **message):
         """A customer presses a button or writes. Returns the facts about the customer."""
@@ -379,12 +359,9 @@ def test_conversations_in_progress_go_on(old_node, raised):
 
 @pytest.mark.quick
 @pytest.mark.parametrize("old_cluster", SINCE_LEVEL_5, ids=name_of, indirect=True)
-@pytest.mark.parametrize("raised", [False, True], ids=["at its level", "raised"])
-def test_the_work_of_level_5_goes_on(old_node, raised):
+def test_the_work_of_level_5_goes_on(old_node):
     kept, admin = start_when_recorded(old_node)
     made = kept["made5"]["projects"]
-    if raised:
-        assert level(old_node, "raise").returncode == 0
 
     def facts(name):
         return facts_since_level_5(admin, kept["made5"])[name]
@@ -557,72 +534,3 @@ def test_the_reassignment_timers_of_level_7_go_on(reopened):
     reopened.cluster.advance(10, step=5)
     assert (reopened.agent("timers", "out of moves"), reopened.agent("absence", "on hold")) == (
         "Tom", "Amy")
-
-
-def test_a_cluster_is_upgraded_node_by_node_and_then_raised(new_cluster):
-    cluster = new_cluster(nodes=3, changes={"newestLevel": 1})
-    desk = Desk(cluster, None, ["Ana"])
-    assert {node.status()["level"] for node in cluster.nodes} == {1}
-    for number in (1, 2, 3):
-        # As long as one member is old, whoever leads, nothing is raised.
-        refused = level(cluster.wait_leader(), "raise", "--to", "2")
-        assert refused.returncode == NOT_NOW, refused
-        node = cluster[number]
-        node.stop()
-        hold_back(node, None)
-        node.start()
-        node.wait_ready()
-        desk.write(new_user(), "Hello", number)
-    wait_until("all know of each other", lambda: "unreachable" not in level(cluster[1]).stdout)
-    assert level(cluster[1]).stdout.splitlines() == [
-        "the cluster is at feature level 1", *(
-            f"node {n}: supports levels up to {NEWEST}" for n in (1, 2, 3))]
-    done = level(cluster[2], "raise")
-    assert done.returncode == 0, done
-    for node in cluster.nodes:
-        wait_until(f"node {node.number} is raised", lambda: node.status()["level"] == NEWEST)
-    force_offline(desk.admin, desk.ids["Ana"])
-    desk.write(new_user(), "Hello", 3)
-    assert len({status["digest"] for status in cluster.wait_level()}) == 1
-    desk.close()
-
-
-def test_a_new_cluster_is_at_the_newest_level(three_nodes):
-    cluster = three_nodes
-    for node in cluster.nodes:
-        assert node.status()["level"] == node.status()["newestLevel"] == NEWEST
-        assert [m["newestLevel"] for m in node.status()["membership"]] == [NEWEST] * 3
-    metrics = request(f"http://{cluster[1].operations}", "GET", "/metrics").body.decode()
-    for name in ("roundhouse_feature_level", "roundhouse_feature_level_newest"):
-        assert f"{name} {NEWEST}" in metrics.splitlines()
-
-
-def test_a_release_that_is_too_old_for_the_cluster_stops_and_says_so(new_cluster):
-    cluster = new_cluster(nodes=3)
-    desk = Desk(cluster, None, ["Ana"])
-    cluster.settle()
-    # Its own rows tell it.
-    node = cluster[3]
-    node.stop()
-    hold_back(node, 1)
-    node.start()
-    assert node.child.wait(20) == OUTDATED
-    node.wait_logged(f"is at feature level {NEWEST}, but this node supports levels up to 1")
-    hold_back(node, None)
-    node.start()
-    node.wait_ready()
-    # The members tell it to one that joins.
-    joiner = new_joiner(
-        cluster, 4, *(each.configuration["peer"]["listen"] for each in cluster.nodes))
-    roundhouse(
-        "members", "add", 4, joiner.configuration["peer"]["listen"], "--config", cluster[1].path)
-    hold_back(joiner, 1)
-    joiner.start()
-    assert joiner.child.wait(20) == OUTDATED
-    joiner.wait_logged(f"the cluster is at feature level {NEWEST}, but this node supports")
-    wait_until("a member logs it", lambda: any(
-        f"node 4 supports feature levels up to 1, but the cluster is at level {NEWEST}"
-        in each.log.read_text()
-        for each in cluster.nodes if each is not joiner))
-    desk.write(new_user(), "Hello", 1)
-    desk.close()

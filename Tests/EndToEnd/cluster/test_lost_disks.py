@@ -4,7 +4,6 @@ import json
 import shutil
 import subprocess
 
-import pytest
 from bulk_writes import write_many
 from desk import Desk, new_update_id, new_user
 from driver import telegram
@@ -70,9 +69,8 @@ def start(*nodes):
         node.start()
 
 
-@pytest.mark.parametrize("level", [None, 2], ids=["newest level", "level 2"])
-def test_an_emptied_node_elects_no_stale_leader_and_rejoins(new_cluster, level):
-    cluster = new_cluster(nodes=3, changes={"newestLevel": level} if level else None)
+def test_an_emptied_node_elects_no_stale_leader_and_rejoins(new_cluster):
+    cluster = new_cluster(nodes=3)
     desk = Desk(cluster, None, ["Ana"])
     one, two, three = cluster.nodes
     updates = only_two_have_updates(desk)

@@ -10,7 +10,7 @@ import test_addresses
 from bulk_writes import SHORT_LOG, compact_logs
 from desk import Desk, new_user
 from driver.configuration import write_secret
-from driver.waiting import free_ports, wait_until
+from driver.waiting import free_ports
 from node_control import new_joiner, start_nodes, wait_serving
 from setup_folders import roundhouse
 from test_addresses import configure, peer_port, stored, wait_connected
@@ -98,7 +98,6 @@ def test_a_lone_node_that_gets_a_peer_section_later(new_cluster):
     peer = one.configuration["peer"]
     configure(one, peer=None, members=None)
     cluster.start()
-    wait_until("level 3", lambda: one.status()["level"] >= 3)
     one.stop()
     configure(one, peer=peer)
     cluster.start()
@@ -110,7 +109,6 @@ def test_another_members_address_is_refused_in_every_spelling(new_cluster, hosts
     hosts.attach(*cluster.nodes)
     cluster.start()
     one, two, three = cluster.nodes
-    wait_until("level 3", lambda: all(node.status()["level"] >= 3 for node in cluster.nodes))
     port = peer_port(two)
     hosts.set("alias.test", "127.0.0.8", "127.0.0.1")
     hosts.set("slow.test", "slow")

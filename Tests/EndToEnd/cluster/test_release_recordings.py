@@ -9,6 +9,7 @@ from driver import telegram
 from driver.api import request
 from driver.configuration import write_secret
 from driver.seeding import SECRET, administrator
+from held_levels import OLDEST_SERVED
 from make_fixture import KEY
 from release_recordings import (
     FOLDER,
@@ -39,6 +40,7 @@ def cluster_for(release, nodes, new_cluster, folder):
 
 def assert_serves(cluster, kept):
     """The cluster has these conversations, and takes another one."""
+    assert cluster[1].status()["level"] >= OLDEST_SERVED
     admin = administrator(cluster[1].url, PASSWORD)
     found = conversations(admin)
     assert without_new_fields(found, kept) == kept and found.keys() == kept.keys()

@@ -1,4 +1,4 @@
-"""Follows "Upgrade a cluster" in docs/operating/upgrades.md from an earlier release.
+"""Follows "Upgrade a cluster" in docs/operating/upgrades.md from the previous release.
 
 `make upgrade-test` runs this file, with the old binary's folder in ROUNDHOUSE_PREVIOUS_BIN.
 """
@@ -11,23 +11,19 @@ import subprocess
 
 import pytest
 from desk import Desk, new_user
-from driver.api import request
-from driver.processes import ROOT, Node, binary
-from driver.waiting import free_ports, pause, wait_until
-from held_levels import NEWEST
+from driver.processes import Node, binary
+from driver.waiting import free_ports, wait_until
+from held_levels import NEWEST, OLDEST_SERVED, hold_back
 from load_balancers import KINDS, configure
 from mixed_traffic import MixedTraffic
 
-# As documented: the time for requests in progress, and the packaged drain time.
-SETTLE_SECONDS = 5
+# As packaged.
 DRAIN_SECONDS = 10
-RELEASES = (ROOT / "cluster" / "releases.txt").read_text().splitlines()
-LEVELS = {line.split()[0]: int(line.split()[2]) for line in RELEASES if not line.startswith("#")}
 
 
 @pytest.fixture
 def new_cluster(new_cluster):
-    """With the production election timeout. Release 0.1.0 has no setting for another."""
+    """With the production election timeout."""
     return functools.partial(new_cluster, quick_elections=True)
 
 
@@ -50,45 +46,101 @@ def restart(node: Node) -> None:
     node.wait_ready()
 
 
-def holds_no_files(node: Node) -> bool:
-    metrics = request(f"http://{node.operations}", "GET", "/metrics").body.decode()
-    return "roundhouse_upload_files 0" in metrics.splitlines()
-
-
-# Earlier releases have no Caddy configuration.
-@pytest.mark.parametrize("kind", ["nginx", "haproxy"])
-def test_upgrade_from_the_previous_release(new_cluster, standin, tmp_path, kind):
-    cluster = new_cluster(nodes=3, start=False, telegram=standin.url)
-    balancer = KINDS[kind](cluster)
+def start_previous(cluster, level):
+    """Starts the previous release, in a cluster that has been raised to this level only."""
+    for node in cluster.nodes:
+        hold_back(node, level if level < OLDEST_SERVED else None)
     with previous_release():
         cluster.start()
+
+
+def release_hold(cluster):
+    with previous_release():
+        for node in cluster.nodes:
+            hold_back(node, None)
+            restart(node)
+
+
+def levels(cluster):
+    return {node.status()["level"] for node in cluster.running()}
+
+
+@pytest.mark.parametrize(("kind", "level"), [
+    ("nginx", OLDEST_SERVED), ("haproxy", OLDEST_SERVED), ("haproxy", 4)])
+def test_upgrade_and_rollback_under_traffic(new_cluster, standin, tmp_path, kind, level):
+    cluster = new_cluster(nodes=3, start=False, telegram=standin.url)
+    balancer = KINDS[kind](cluster)
+    for node in cluster.nodes:
+        configure(node, drainSeconds=DRAIN_SECONDS)
+    start_previous(cluster, level)
     with balancer.running():
         desk = Desk(cluster, standin, ["Ana"], links=["ad"], tls=balancer.tls,
                     limits={"newPerMinute": 0})
-        level = LEVELS[cluster[1].status()["version"]]
-        assert {node.status()["newestLevel"] for node in cluster.nodes} == {level}
-        # Reloading nginx closes idle client connections, which Telegram and browsers reopen.
+        if level < OLDEST_SERVED:
+            release_hold(cluster)
+        assert levels(cluster) == {level}
         traffic = MixedTraffic(desk, keep_alive=False)
         with traffic.running():
             with previous_release():
                 roundhouse("backup", "--config", cluster[2].path, "--to", tmp_path / "backup.db")
-            for node in cluster.nodes:
-                balancer.set_in_service(node, False)
-                pause(SETTLE_SECONDS)
-                wait_until("its files are delivered", lambda node=node: holds_no_files(node))
-                configure(node, drainSeconds=DRAIN_SECONDS)
-                roundhouse("config", "check", node.path)
-                restart(node)
-                balancer.set_in_service(node, True)
-            assert {(node.status()["level"], node.status()["newestLevel"])
-                    for node in cluster.nodes} == {(level, NEWEST)}
+            for release in (contextlib.nullcontext, previous_release, contextlib.nullcontext):
+                for node in cluster.nodes:
+                    with release():
+                        roundhouse("config", "check", node.path)
+                        restart(node)
+                assert levels(cluster) == {OLDEST_SERVED}
             roundhouse("level", "raise", "--config", cluster[1].path)
-            wait_until("every node is at the new level", lambda: all(
-                node.status()["level"] == NEWEST for node in cluster.nodes))
+            wait_until("every node is at the new level", lambda: levels(cluster) == {NEWEST})
             before = traffic.requests["upload"]
             wait_until("traffic after the raise", lambda: traffic.requests["upload"] > before + 2)
         traffic.verify()
         desk.close()
+
+
+def test_a_rollback_restarts_the_time_until_the_raise(new_cluster):
+    cluster = new_cluster(nodes=1, start=False)
+    start_previous(cluster, OLDEST_SERVED)
+    Desk(cluster, None, ["Ana"])
+    [node], times = cluster.nodes, []
+    for is_rolled_back in (False, False, True):
+        if is_rolled_back:
+            with previous_release():
+                restart(node)
+        restart(node)
+        times.append(wait_until("the raise is planned", lambda: node.status().get("levelRisesAt")))
+    assert times[0] == times[1] < times[2]
+
+
+def test_a_quorum_raises_an_old_level_although_an_old_node_leads(new_cluster):
+    cluster = new_cluster(nodes=3, start=False)
+    start_previous(cluster, 5)
+    desk = Desk(cluster, None, ["Ana"])
+    release_hold(cluster)
+    one, two, three = cluster.nodes
+    roundhouse("transfer", "--config", one.path, "--to", 1)
+    three.stop()
+    two.stop()
+    two.start()
+    two.wait_ready()
+    desk.write(new_user(), "Hello", 1)
+    assert levels(cluster) == {OLDEST_SERVED}
+
+
+def test_a_node_refuses_peers_that_support_no_served_level(new_cluster):
+    cluster = new_cluster(nodes=3, start=False)
+    start_previous(cluster, OLDEST_SERVED - 1)
+    desk, upgraded = Desk(cluster, None, ["Ana"]), cluster[3]
+    upgraded.stop()
+    hold_back(upgraded, None)
+    upgraded.start()
+    wait_until("it says what to do", lambda: "stop all nodes" in upgraded.status()["reason"])
+    cluster[1].wait_ready()
+    desk.write(new_user(), "Hello", 1)
+    cluster.stop()
+    for node in cluster.nodes:
+        hold_back(node, None)
+    cluster.start()
+    assert levels(cluster) == {OLDEST_SERVED} and len(desk.exported()) == 1
 
 
 @pytest.mark.parametrize("upgraded_leads", [False, True], ids=["old leader", "new leader"])

@@ -143,13 +143,12 @@ def without_counting(node, status):
             server.shutdown()
 
 
-@pytest.mark.parametrize("status", [404, 503, None], ids=["older node", "busy", "no response"])
+@pytest.mark.parametrize("status", [503, None], ids=["busy", "no response"])
 def test_the_change_is_made_if_the_node_cannot_count(project, status):
     with without_counting(project.node, status) as url:
         done = project.set("sessionRetentionSeconds:=5400", url=url)
         assert "only 90 minutes" in done.stderr and "could not count" in done.stderr
-        project.import_period(60, url=url, code=os.EX_DATAERR if status == 404 else (
-            os.EX_TEMPFAIL if status else os.EX_PROTOCOL))
+        project.import_period(60, url=url, code=os.EX_TEMPFAIL if status else os.EX_PROTOCOL)
         assert project.admin.get(project.path)["sessionRetentionSeconds"] == 5400
         done = project.import_period(60, "--allow-data-loss", url=url)
         assert "only 1 minute " in done.stderr and "could not count" in done.stderr

@@ -37,8 +37,8 @@ def new_desk(new_cluster):
     """Makes two agents and a link on a single node with the given limits."""
     desks = []
 
-    def make(level=None, **limits):
-        changes = {**PROXIED, "limits": limits, **({"newestLevel": level} if level else {})}
+    def make(**limits):
+        changes = {**PROXIED, "limits": limits}
         desks.append(Desk(
             new_cluster(nodes=1, changes=changes), None, NAMES[:2], links=["ad"],
             permissions=("view", "reply"), limits={"openLimit": 0, "newPerMinute": 0}))
@@ -246,13 +246,6 @@ def test_renames_evict_no_audit_line_or_idempotency_key_of_another_account(new_d
     assert before and administrators_lines(desk) == before
     again = desk.admin.send("POST", "/api/v1/links", link, {"Idempotency-Key": "a"}).json()
     assert again["id"] == first["id"]
-
-
-def test_at_level_2_renames_beyond_the_share_of_the_audit_log_are_refused(new_desk):
-    desk = new_desk(level=2)
-    statuses = rename_in_a_loop(desk, 1_070)
-    assert set(statuses) == {200, 429} and 1_000 <= statuses[200] <= 1_032
-    desk.browser("Bo").put(f"/api/v1/agents/{desk.ids['Bo']}", {"name": "Bob"})
 
 
 # Clicks.

@@ -6,7 +6,7 @@ import json
 import time
 
 import pytest
-from desk import Desk, new_update_id, new_user
+from desk import new_update_id, new_user
 from driver import telegram
 from driver.waiting import wait_until
 
@@ -249,12 +249,3 @@ def test_erasure_removes_origins_and_quotes(desk):
     desk.admin.attempt("DELETE", f"/api/v1/projects/{desk.id}/customers/{user}")
     wait_until("the erasure", lambda: "Nadia" not in json.dumps(
         desk.browser("Ana").history(session)), 30)
-
-
-def test_level_2_appends_origins_to_the_text(new_cluster):
-    desk = Desk(new_cluster(nodes=1, changes={"newestLevel": 2}), None, ["Ana"],
-                permissions=PERMISSIONS)
-    item, _ = shown(desk, text="Pay now", message_thread_id=5, date=int(time.time()) - 600,
-                    forward_origin={"type": "user", "sender_user": BO})
-    assert item["text"] == "Pay now\n[Forwarded from Bo Lind @bolind]"
-    assert not {"writtenAt", "topic", "forwardedFrom"} & set(item)

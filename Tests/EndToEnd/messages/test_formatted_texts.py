@@ -9,7 +9,6 @@ import pytest
 from command import admin_json
 from desk import Desk, new_user
 from driver.menus import end, publish, store_picture
-from driver.waiting import wait_until
 from hurrying import hurry_until
 from test_broadcast_sending import Mailing
 from test_wallets import TRON, moderation
@@ -157,19 +156,3 @@ def test_an_import_restores_and_removes_formatting(desk: Any, tmp_path: Path) ->
         file.write_text(json.dumps({"roundhouse": 1, "projects": [project]}))
         admin_json(desk.cluster, "import", file)
         assert exported() == [wanted]
-
-
-def test_level_4_refuses_formatting_and_fallbacks(new_cluster: Any) -> None:
-    cluster = new_cluster(1, own_telegram=True, changes={"newestLevel": 4})
-    wait_until("level 4", lambda: int(cluster[1].status()["level"]) == 4)
-    desk = Desk(cluster, cluster.standin, [])
-    path = f"/api/v1/projects/{desk.id}/desk"
-    desk.admin.put(path, {"welcome": "Hi {customer} {a|b}", "formatting": {"welcome": {}}})
-    for change in ({"formatting": {"welcome": only(BOLD)}}, {"welcome": "{customer|you}"}):
-        assert desk.admin.attempt("PUT", path, change).json()["code"] == "needs_level"
-    ratings = {"ratings": {"thanks": "Thanks, {customer|friend}"}}
-    new = {"name": "New", "botUsername": "new_bot", **ratings}
-    projects = "/api/v1/projects"
-    for request in (("PUT", f"{projects}/{desk.id}", ratings), ("POST", projects, new)):
-        assert desk.admin.attempt(*request).json()["code"] == "needs_level"
-    desk.close()

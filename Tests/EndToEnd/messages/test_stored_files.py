@@ -9,7 +9,6 @@ from command import admin_json
 from desk import Desk
 from driver.api import request
 from driver.waiting import wait_until
-from held_levels import start_at
 from setup_folders import roundhouse
 from test_edits import begin
 
@@ -101,11 +100,3 @@ def test_a_backup_has_the_files_and_an_export_does_not(new_cluster, tmp_path):
     roundhouse("restore", tmp_path / "backup", "--config", node.path, "--force-new-cluster")
     cluster.start()
     wait_until("the file is back", lambda: desk.admin.attempt("GET", file["url"]).body == CONTENT)
-
-
-def test_storing_needs_level_4(new_cluster):
-    _, admin = start_at(3, new_cluster)
-    project = admin.post("/api/v1/projects", {"name": "P", "botUsername": "old_bot"})["id"]
-    assert store(admin, project, b"small").json()["code"] == "needs_level"
-    admin.put(f"/api/v1/projects/{project}/desk",
-              {"cannedReplies": [{"name": "a", "text": "b", "files": []}]})

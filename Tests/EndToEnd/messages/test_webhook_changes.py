@@ -122,18 +122,6 @@ def test_a_refused_url_does_not_adopt_a_webhook_on_an_unknown_host(bot):
     assert bot.admin.get(f"{bot.path}/webhook")["pointed"] is None
 
 
-def test_level_2_registers_a_new_secret_and_refuses_polling(new_cluster):
-    cluster = new_cluster(nodes=1, own_telegram=True, changes={"newestLevel": 2})
-    bot = Intake(cluster, cluster.standin, webhookSecret=None)
-    bot.register()
-    bot.admin.put(bot.path, {"webhookSecret": "second"})
-    bot.write()
-    bot.expect_all()
-    for method, path, body in [
-            ("POST", f"{bot.path}/polling", {}), ("PUT", bot.path, {"intake": "polling"})]:
-        assert bot.admin.attempt(method, path, body).json()["code"] == "needs_level"
-
-
 def test_the_checkup_reports_and_restores_allowed_updates(bot):
     bot.telegram("setWebhook", url=bot.url, secret_token=SECRET, allowed_updates=["poll"])
     assert bot.wait_check("problem", "lacks message,")["registerURL"] == bot.url

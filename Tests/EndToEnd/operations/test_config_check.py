@@ -9,6 +9,7 @@ import subprocess
 import pytest
 from driver.configuration import make_certificates, peer_section
 from driver.processes import binary
+from held_levels import NEWEST
 
 EX_CONFIG = 78
 
@@ -95,7 +96,7 @@ def test_data_that_does_not_fit_the_configuration_is_refused(new_cluster):
     configure(node, "cluster", "another")
     assert_both_refuse(node, "log.db")
     configure(node, "cluster", "local")
-    configure(node, "newestLevel", 1)
+    configure(node, "newestLevel", NEWEST - 1)
     assert_both_refuse(node, "feature level")
     configure(node, "newestLevel", None)
     log = bytearray((node.data / "log.db").read_bytes())

@@ -148,7 +148,6 @@ def test_nodes_and_commands_need_no_file(tmp_path):
                 "--cluster-key-file", "../data/cluster.key", "--listen", public,
                 "--operations-listen", second, "--peer-listen", f"localhost:{peers[1]}",
                 f"localhost:{peers[0]}"):
-            wait_until("level 3", lambda: get_json(first, "/status")["level"] >= 3)
             run(tmp_path, one, "members", "add", 2, f"localhost:{peers[1]}", "--wait")
             wait_ready(second)
         assert (tmp_path / "two/roundhouse-data/log.db").exists()

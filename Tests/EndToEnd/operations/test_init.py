@@ -190,8 +190,6 @@ def site(tmp_path_factory):
         nodes = [start(number) for number in (1, 2, 3)]
         for node in nodes:
             node.wait_ready()
-        wait_until("the newest level", lambda: all(
-            (status := node.status())["level"] == status["newestLevel"] for node in nodes))
         yield types.SimpleNamespace(
             made=root / "made", nodes=nodes, telegram=telegram, start=start, folders=folders,
             password=(root / "1/admin.password").read_text().strip())

@@ -6,7 +6,6 @@ from collections import Counter
 import pytest
 from driver.seeding import wait_receiving
 from driver.waiting import wait_until
-from held_levels import outcome, start_at
 from node_control import follower, lose_leader, restart
 from sales_team import (
     act,
@@ -226,21 +225,3 @@ def test_a_weight_is_checked_and_kept_if_omitted(new_desk):
         assert (response.status, response.json()["field"].endswith("weight")) == (422, True)
     assert [each["weight"] for each in desk.admin.put(path, members(desk))["members"]] == [
         1000, 100]
-
-
-def test_the_routing_features_of_level_7_are_refused_below_it(new_cluster):
-    _, admin = start_at(6, new_cluster)
-    me = admin.get("/api/v1/me")["agent"]["id"]
-    project = admin.post("/api/v1/projects", {"name": "Shop", "botUsername": "shop_bot"})["id"]
-    path, member = f"/projects/{project}", {"agent": me, "permissions": ["reply"]}
-    assert outcome(admin, "PUT", f"{path}/members", [member | {"weight": 100}]) == 200
-    for method, target, body in [
-            ("PUT", path, {"mode": "fairShare"}),
-            ("PUT", path, {"backlogSeconds": 60}),
-            ("PUT", path, {"dedicatedAgents": True}),
-            ("PUT", f"{path}/members", [member | {"weight": 50}]),
-            ("PUT", f"{path}/customer-schema", {"tags": [{"name": "VIP", "headStartSeconds": 60}]}),
-            ("POST", f"{path}/pools",
-             {"name": "Billing", "only": {"agents": [me]}, "acceptsTransfers": True}),
-            ("POST", "/links", {"name": "ad", "project": project, "headStartSeconds": 60})]:
-        assert outcome(admin, method, target, body) == "needs_level", body

@@ -7,7 +7,6 @@ from zoneinfo import ZoneInfo
 import pytest
 from command import admin_json
 from desk import Desk, new_user
-from driver.api import ApiError
 from hurrying import log_time
 
 DAYS = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"]
@@ -159,14 +158,3 @@ def test_bad_hours_name_the_field_and_change_nothing(desk):
             "PUT", f"/api/v1/projects/{desk.id}", {"hours": {**FULL, **change}})
         assert answer.status == 422 and named in answer.json()["detail"], answer.body
     assert desk.admin.get(f"/api/v1/projects/{desk.id}")["hours"] == FULL
-
-
-def test_level_2_takes_only_what_the_previous_release_can_read(new_cluster):
-    desk = Desk(new_cluster(nodes=1, changes={"newestLevel": 2}), None, ["Ana"])
-    plain = {"zone": "UTC", "week": [{"day": "mon", "from": "09:00", "to": "17:00"}]}
-    put(desk, {**plain, "holidays": [], "closures": []})
-    [change] = desk.admin.get("/api/v1/audit", project=desk.id)["items"][0]["changes"]
-    assert change["after"] == "UTC, route, 1 540-1020"
-    for field in ("week", "holidays", "closures"):
-        with pytest.raises(ApiError, match="needs_level"):
-            put(desk, {**plain, field: FULL[field]})

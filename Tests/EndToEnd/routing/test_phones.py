@@ -5,7 +5,6 @@ import sys
 
 import pytest
 from desk import Desk, new_user
-from held_levels import outcome, start_at
 from push_service import SETTINGS, PushService
 from test_what_if import ask, with_journals
 
@@ -100,9 +99,3 @@ def test_unopened_sessions_move_on_and_everything_explains_it(phones, standin):
     report = ask(desk, 1, waiting["openedAt"])
     assert report["record"]["compared"] >= 3
     assert report["record"]["different"] == report["changed"] == 0
-
-
-def test_it_needs_feature_level_4(new_cluster):
-    cluster, _ = start_at(3, new_cluster)
-    ana = Desk(cluster, None, ["Ana"]).browser("Ana")
-    assert outcome(ana, "PUT", "/me/phone-availability", {"seconds": 0}) == "needs_level"

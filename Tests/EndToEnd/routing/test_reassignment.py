@@ -7,7 +7,6 @@ import pytest
 from command import admin_json
 from desk import Desk, new_user
 from driver.waiting import wait_until
-from held_levels import outcome, start_at
 from node_control import follower, lose_leader
 from test_rules import ALL, owner, start_text, write
 
@@ -112,11 +111,3 @@ def test_an_exported_rule_keeps_its_match(new_cluster, tmp_path):
     desk.admin.put(path, {"rules": [rule]})
     admin_json(desk.cluster, "import", tmp_path / "export.json")
     assert desk.admin.get(path)["rules"] == link["rules"]
-
-
-def test_the_new_settings_need_level_7(new_cluster):
-    _, admin = start_at(6, new_cluster)
-    project = admin.post("/api/v1/projects", {"name": "Shop", "botUsername": "shop_bot"})["id"]
-    for setting in ("reassignWhenAway", "reassignOverdue"):
-        assert outcome(admin, "PUT", f"/projects/{project}", {setting: True}) == "needs_level"
-    assert "recommendations" not in admin.get(f"/api/v1/projects/{project}/checkup")

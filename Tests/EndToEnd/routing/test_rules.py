@@ -7,7 +7,6 @@ from desk import new_update_id, new_user
 from driver import telegram
 from driver.api import ApiError, request
 from driver.waiting import wait_until
-from held_levels import start_at
 
 ALL = ("view", "reply", "transfer", "manage")
 
@@ -161,11 +160,10 @@ def test_what_a_blocked_customer_writes_is_kept_and_nothing_is_opened(new_desk):
     assert desk.session_of(user)["state"] == "assigned"
 
 
-@pytest.mark.parametrize(("level", "blockers", "status"), [
-    (6, ["agent"], 204), (6, ["manager"], 403), (6, ["agent", "manager"], 403),
-    (5, ["manager"], 204)], ids=str)
-def test_an_agent_lifts_only_their_own_block(new_cluster, new_desk, level, blockers, status):
-    desk, user = new_desk("Ana", on=start_at(level, new_cluster)[0]), new_user()
+@pytest.mark.parametrize(("blockers", "status"), [
+    (["agent"], 204), (["manager"], 403), (["agent", "manager"], 403)], ids=str)
+def test_an_agent_lifts_only_their_own_block(new_desk, blockers, status):
+    desk, user = new_desk("Ana"), new_user()
     desk.open_console("Ana")
     desk.write(user, "Hello")
     ana, session = desk.browser("Ana"), f"/api/v1/sessions/{desk.session_of(user)['id']}"

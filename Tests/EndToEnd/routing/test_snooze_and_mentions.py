@@ -3,8 +3,8 @@
 from datetime import UTC, datetime, timedelta
 
 import pytest
-from desk import Desk, new_user
-from held_levels import outcome, start_at
+from desk import new_user
+from held_levels import outcome
 
 
 def after(**delta):
@@ -78,15 +78,3 @@ def test_a_mention_needs_access_and_goes_when_read_or_erased(new_desk):
     desk.admin.send("DELETE", f"/api/v1/projects/{desk.id}/customers/{user}")
     assert ana.get("/api/v1/me/mentions")["items"] == []
     assert "mentions" not in ana.get("/api/v1/me")["agent"]
-
-
-def test_snoozes_and_mentions_need_level_4(new_cluster):
-    cluster, _ = start_at(3, new_cluster)
-    desk = Desk(cluster, None, ["Ana"])
-    _, session = own_session(desk, "Ana")
-    ana, path = desk.browser("Ana"), f"/sessions/{session['id']}"
-    until = {"version": session["version"], "until": after(hours=1)}
-    assert outcome(ana, "POST", f"{path}/snooze", until) == "needs_level"
-    note = {"text": "@Ana", "mentions": [desk.ids["Ana"]]}
-    assert outcome(ana, "POST", f"{path}/remarks", note) == "needs_level"
-    assert outcome(ana, "POST", f"{path}/remarks", {**note, "mentions": []}) == 201

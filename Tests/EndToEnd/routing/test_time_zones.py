@@ -7,7 +7,6 @@ import subprocess
 from datetime import UTC, datetime, timedelta
 from zoneinfo import ZoneInfo
 
-import pytest
 from driver.waiting import wait_until
 from held_levels import outcome, signed_in
 
@@ -39,8 +38,8 @@ def install(directory, offset, release=None):
         (directory / "tzdata.zi").write_text(f"# version {release}\n")
 
 
-def start(make, *directories, **changes):
-    cluster = make(nodes=len(directories), start=False, changes=changes)
+def start(make, *directories):
+    cluster = make(nodes=len(directories), start=False)
     for node, directory in zip(cluster.nodes, directories):
         node.environment["TZDIR"] = str(directory)
     cluster.start()
@@ -105,10 +104,9 @@ def test_reports_use_the_files_and_fall_back_to_the_built_in_data(new_cluster, t
         assert outcome(admin, "GET", f"/audit?zone={name}") == "invalid", name
 
 
-@pytest.mark.parametrize("changes", [{}, {"newestLevel": 3}], ids=["newest", "level 3"])
-def test_new_data_reaches_a_stored_calendar(new_cluster, tmp_path, changes):
-    """The node starts with the built-in data, as release 0.2.0 had."""
-    cluster, admin = start(new_cluster, tmp_path, **changes)
+def test_new_data_reaches_a_stored_calendar(new_cluster, tmp_path):
+    """The node starts with the built-in data."""
+    cluster, admin = start(new_cluster, tmp_path)
     project = new_project(admin)
     wait_until("the calendar", lambda: midnight(admin, project) in ("07:00", "08:00"))
     cluster.stop()

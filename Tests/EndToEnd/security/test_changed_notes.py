@@ -76,8 +76,3 @@ def test_permissions_and_the_history_after_the_leader_has_died(new_cluster):
     assert [(each["text"], change["action"], change["agent"] == each["agent"])
             for each in ana.history(session) if (change := each.get("noteChange"))] == [
         ("", "deleted", False), ("Edited", "edited", True)]
-
-
-def test_a_change_needs_level_6(new_cluster):
-    _, ana, session = begin(new_cluster(nodes=1, changes={"newestLevel": 5}))
-    assert outcome(ana, "DELETE", write(ana, session, "remarks", "First")) == "needs_level"

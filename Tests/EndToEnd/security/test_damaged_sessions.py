@@ -1,7 +1,10 @@
 """One node's disk loses, outdates or corrupts a row that only exists on disk."""
 
 import contextlib
+import functools
+import json
 import sqlite3
+import time
 
 import pytest
 from connected_chats import business_account, client_group, new_person
@@ -9,7 +12,10 @@ from desk import new_update_id, new_user
 from driver import telegram
 from driver.api import request
 from driver.bot_api import PROGRAM_PATH, BotApi
+from driver.seeding import SECRET
 from driver.waiting import wait_until
+from held_levels import signed_in
+from make_fixture import FIXTURES, cluster_over
 from markers import back_up
 from test_customer_data import Customer, erase, expire
 from test_eviction import EAGER, converse, tagged_desk, wait_evicted
@@ -104,48 +110,58 @@ def test_a_stale_row_on_a_follower_reaches_no_other_node(new_cluster, standin):
     desk.close()
 
 
-def test_a_stale_row_of_level_4_is_recognised_by_its_history(new_cluster, standin):
-    cluster = new_cluster(nodes=1, telegram=standin.url, changes={**EAGER, "newestLevel": 4})
-    [node] = cluster.nodes
-    desk = tagged_desk(cluster, standin)
-    _, session = outdate(desk, node)
-    assert desk.admin.attempt("GET", f"/api/v1/sessions/{session}").status in (500, 503)
-    node.wait_logged("is older than its history")
-    wait_until("the log gives the row again", lambda: len(texts(desk.admin, session)) == 2, 30)
-    desk.close()
+class OldRows:
+    """A node with two sessions that were evicted at level 4, whose rows carry no checks."""
+
+    def __init__(self, new_cluster):
+        self.cluster = cluster_over(FIXTURES / "evicted-at-level-4", functools.partial(
+            new_cluster, own_telegram=True, changes=EAGER))
+        [self.node] = self.cluster.nodes
+        self.kept = json.loads((self.node.data / "expected.json").read_text())
+        self.first, self.second = self.kept["customers"]
+        self.node.shim.set_clock(self.kept["time"] - int(time.time()))
+        self.cluster.standin.post("/standin/bots", self.kept["bot"])
+        self.cluster.start()
+        self.admin = signed_in(self.cluster)
+        wait_scrubbed(self.cluster, self.node)
+
+    def is_accepted(self, customer, text):
+        return request(
+            self.node.url, "POST", f"/telegram/{self.kept['project']}",
+            {"Content-Type": "application/json", telegram.SECRET_HEADER: SECRET},
+            telegram.message_update(new_update_id() + 10**6, customer["user"], text)).status == 200
+
+    def tags(self, customer):
+        return self.admin.get(f"/api/v1/sessions/{customer['session']}")["tags"]
 
 
-def test_lost_tags_of_level_4_are_recognised_by_the_table_sums(new_cluster, standin):
-    cluster = new_cluster(nodes=1, telegram=standin.url, changes={**EAGER, "newestLevel": 4})
-    [node] = cluster.nodes
-    desk = tagged_desk(cluster, standin)
-    customer = Customer(desk)
-    session = converse(customer, "Line 1")["id"]
-    desk.admin.post(f"{customer.project}/polling", {})
-    stored(cluster, node, TAGS, session)
-    wait_scrubbed(cluster, node)
-    delete(node, TAGS, session)
-    standin.customer_writes(desk.bot, customer.user, "Line 2")
-    wait_until("it arrives", lambda: len(texts(desk.admin, session)) == 2, 30)
-    assert desk.admin.get(f"/api/v1/sessions/{session}")["tags"] == ["vip"]
-    desk.close()
+@pytest.fixture
+def old(new_cluster):
+    return OldRows(new_cluster)
 
 
-def test_the_table_sums_are_compared_again_right_after_another_restoration(new_cluster, standin):
-    cluster = new_cluster(nodes=1, telegram=standin.url, changes={**EAGER, "newestLevel": 4})
-    [node] = cluster.nodes
-    desk = tagged_desk(cluster, standin)
-    first, second = Customer(desk), Customer(desk)
-    _, session = [converse(customer, "Line 1")["id"] for customer in (first, second)]
-    wait_evicted(cluster, 2)
-    stored(cluster, node, TAGS, session)
-    wait_scrubbed(cluster, node)
-    first.sends(text="Line 2")
-    delete(node, TAGS, session)
-    body = telegram.message_update(new_update_id(), second.user, "Line 2")
-    wait_until("it is accepted", lambda: desk.post_update(body, 1).status == 200, 30)
-    assert desk.admin.get(f"/api/v1/sessions/{session}")["tags"] == ["vip"]
-    desk.close()
+def test_a_stale_row_of_level_4_is_recognised_by_its_history(old):
+    session, (checksum, value) = old.first["session"], old.first["olderRow"]
+    put(old.node, SESSIONS, session, (checksum, bytes.fromhex(value)))
+    assert old.admin.attempt("GET", f"/api/v1/sessions/{session}").status in (500, 503)
+    old.node.wait_logged("is older than its history")
+    wait_until("the log gives the row again", lambda: len(texts(old.admin, session)) == 2, 30)
+
+
+def test_lost_tags_of_level_4_are_recognised_by_the_table_sums(old):
+    session = old.second["session"]
+    old.admin.post(f"/api/v1/projects/{old.kept['project']}/polling", {})
+    delete(old.node, TAGS, session)
+    old.cluster.standin.customer_writes(old.kept["bot"]["username"], old.second["user"], "Line 2")
+    wait_until("it arrives", lambda: len(texts(old.admin, session)) == 2, 30)
+    assert old.tags(old.second) == ["vip"]
+
+
+def test_the_table_sums_are_compared_again_right_after_another_restoration(old):
+    assert old.is_accepted(old.first, "Line 3")
+    delete(old.node, TAGS, old.second["session"])
+    wait_until("it is accepted", lambda: old.is_accepted(old.second, "Line 2"), 30)
+    assert old.tags(old.second) == ["vip"]
 
 
 @pytest.mark.parametrize("table", [SESSIONS, TAGS])

@@ -52,7 +52,7 @@ def test_the_welcome_link_is_printed_until_one_visitor_uses_it(new_cluster):
     cluster = new_cluster(nodes=3, start=False)
     for node in cluster.nodes:
         configure(node, {"login": "chief"})
-    # The account exists before the last node lets the cluster leave feature level 1.
+    # The account exists before the last node starts.
     for node in cluster.nodes[:2]:
         node.start(flags=["--allow-missing-founders"])
     cluster[1].wait_ready()

@@ -6,7 +6,7 @@ from company_sign_in import API
 from driver.authenticator import Authenticator
 from driver.waiting import free_ports, wait_until
 from driver.websocket import LiveFeed
-from held_levels import NEWEST, outcome, start_at
+from held_levels import outcome, start_signed_in
 from node_control import lead, next_leader
 from node_log import logged
 from setup_folders import roundhouse
@@ -127,23 +127,8 @@ def test_only_an_administrator_lists_and_ends_the_sign_ins_of_others(company):
     assert logged(company.cluster[1], "signed out", "login", "by") == [(ana.login, "admin")]
 
 
-def test_at_level_5_only_the_nodes_log_has_sign_ins(new_cluster):
-    with Company(new_cluster, newestLevel=5) as company:
-        ana, admin, cluster = company.local(), company.admin, company.cluster
-        accept_invitation(company, ana)
-        path = f"/agents/{ana.id}/sign-ins"
-        [sign_in] = admin.all_items(API + path)
-        assert outcome(admin, "DELETE", f"{path}/{sign_in['id']}") == "needs_level"
-        ana.post(f"{API}/sign-out")
-        for number in range(5):
-            company.try_password(f"nobody{number}")
-        cluster.advance_until("the warning", lambda: logged(cluster[1], "many sign-ins failed"))
-        assert logged(cluster[1], "signed in", "login", "method")[-1] == (ana.login, "link")
-        assert admin.all_items(f"{API}/audit", log="signIns") == []
-
-
 def test_each_change_of_membership_is_recorded_once(new_cluster):
-    cluster, admin = start_at(NEWEST, new_cluster, nodes=3)
+    cluster, admin = start_signed_in(new_cluster, nodes=3)
 
     def changes():
         return [(change["field"], change["before"], change["after"])

@@ -7,7 +7,7 @@ import pytest
 from driver.api import Api
 from driver.authenticator import Authenticator
 from driver.processes import binary
-from held_levels import NEWEST, outcome, start_at
+from held_levels import outcome, start_signed_in
 
 API = "/api/v1"
 PASSWORD = "known to the token"
@@ -18,8 +18,8 @@ REFUSED = ["token_managed"] * 2
 class Office:
     """A cluster that requires two-factor sign-in, its owner, and the owner's `manage` token."""
 
-    def __init__(self, level, make):
-        self.cluster, self.owner = start_at(level, make)
+    def __init__(self, make):
+        self.cluster, self.owner = start_signed_in(make)
         self.owner_id = self.owner.get(f"{API}/me")["agent"]["id"]
         Authenticator(self.owner).enrol(self.cluster.admin_password)
         self.owner.put(f"{API}/two-factor", {"required": True})
@@ -49,7 +49,7 @@ def new_account(**fields):
 
 @pytest.fixture(scope="module")
 def shared(module_cluster):
-    return Office(NEWEST, module_cluster)
+    return Office(module_cluster)
 
 
 def created(office):
@@ -124,7 +124,7 @@ def test_a_token_cannot_end_the_delay_after_wrong_codes(shared):
 
 
 def test_the_restriction_lasts_until_a_person_sets_the_password(new_cluster):
-    office = Office(NEWEST, new_cluster)
+    office = Office(new_cluster)
     first, second, untouched = created(office), created(office), office.account(isAdmin=True)
     office.by_token("PUT", f"/agents/{untouched['id']}", {"isAdmin": True, "isActive": True})
     office.cluster.stop()
@@ -141,34 +141,3 @@ def test_the_restriction_lasts_until_a_person_sets_the_password(new_cluster):
     office.owner.put(f"{API}/agents/{first['id']}", {"password": "from the owner"})
     assert restricted() == []
     assert office.powers(office.enter(first, "from the owner")) == [204, 200]
-
-
-def test_below_level_4_a_token_sets_up_administrators_while_nobody_has_a_factor(new_cluster):
-    _, owner = start_at(3, new_cluster)
-    token = owner.post(f"{API}/tokens", {"name": "HR", "scopes": ["manage"]})["token"]
-    script, bearer = Api(owner.url), {"Authorization": f"Bearer {token}"}
-    made = script.attempt("POST", f"{API}/agents", new_account(isAdmin=True), bearer).json()
-    assert outcome(script, "POST", f"/agents/{made['id']}/invitation", None, bearer) == 200
-
-
-def test_below_level_4_a_token_sets_up_no_administrator(new_cluster):
-    office = Office(3, new_cluster)
-    plain = office.by_token("POST", "/agents", new_account()).json()["id"]
-    admin, former = (office.account(isAdmin=True)["id"] for _ in range(2))
-    enrolled = office.account()
-    office.enter(enrolled)
-    office.owner.post(f"{API}/agents/{former}/archive")
-    for method, path, body in [
-            ("POST", "/agents", new_account(isAdmin=True)),
-            ("PUT", f"/agents/{plain}", {"isAdmin": True}),
-            ("PUT", f"/agents/{admin}", {"password": PASSWORD}),
-            ("PUT", f"/agents/{enrolled['id']}", {"password": PASSWORD}),
-            ("POST", f"/agents/{admin}/invitation", None),
-            ("PUT", f"/agents/{former}", {"isActive": True}),
-            ("POST", f"/agents/{former}/restore", None)]:
-        assert office.by_token(method, path, body).json().get("code") == "needs_scope", path
-    for method, path, body in [
-            ("PUT", f"/agents/{plain}", {"password": PASSWORD}),
-            ("POST", f"/agents/{plain}/invitation", None),
-            ("PUT", f"/agents/{admin}", {"name": "N", "isAdmin": True, "isActive": True})]:
-        assert office.by_token(method, path, body).status == 200, path

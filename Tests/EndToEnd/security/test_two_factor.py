@@ -26,14 +26,13 @@ LIMITS = {"limits": {"signInsPerMinute": 600}}
 
 
 class Team:
-    """A cluster and its administrator, at feature level 3."""
+    """A cluster and its administrator."""
 
     def __init__(self, cluster):
         self.cluster, self.seen = cluster, Seen()
         self.admin = self.browser()
         wait_until("the first account", lambda: sign_in(
             self.admin, "admin", password=cluster.admin_password) == 200)
-        wait_until("level 3", lambda: self.admin.attempt("GET", OWN).status == 200)
 
     def browser(self, node=1):
         return Api(self.cluster[node].url, seen=self.seen)
@@ -415,17 +414,3 @@ def test_later_changes_need_a_code_and_an_operator_helps_after_a_lost_key(new_cl
     Authenticator(ana).enrol(PASSWORD, 600)
     line = ana.get(f"{API}/audit")["items"][1]
     assert (line["act"], line["actor"]) == ("removedTwoFactor", None)
-
-
-def test_level_2_has_no_second_factor_but_lists_and_ends_sign_ins(new_cluster):
-    cluster = new_cluster(nodes=1, changes={"newestLevel": 2})
-    first, second = Api(cluster[1].url), Api(cluster[1].url)
-    for api in (first, second):
-        api.sign_in("admin", cluster.admin_password)
-    for method, path in [("GET", OWN), ("POST", OWN), ("PUT", f"{API}/two-factor"),
-                         ("DELETE", f"{API}/me/sign-ins")]:
-        assert result(first, method, path) == "needs_level"
-    other = first.get(f"{API}/me/sign-ins")["items"][1]
-    assert other["userAgent"] is None and other["address"] is None
-    first.send("DELETE", f"{API}/me/sign-ins/{other['id']}")
-    assert result(second, "GET", f"{API}/me") == "not_signed_in"

@@ -4,7 +4,7 @@ import json
 
 import pytest
 from command import admin_json
-from company import PASSWORD, RETRY_SECONDS, Company, is_signed_in, permissions, refused
+from company import PASSWORD, RETRY_SECONDS, is_signed_in, permissions, refused
 from company_sign_in import API
 from desk import new_user
 from driver.api import request
@@ -156,15 +156,6 @@ def test_a_stale_id_token_gives_no_permission_back(own):
     for _ in range(2):
         own.check_passes(ana)
     assert not permissions(ana)
-
-
-def test_at_level_5_only_a_sign_in_applies_the_rules(new_cluster):
-    with Company(new_cluster, newestLevel=5) as own:
-        ana = own.employee()
-        ana.person.claims["groups"] = []
-        own.check_passes(ana)
-        assert permissions(ana) == {"reply"} and not own.settings()["checkFailure"]
-        assert not permissions(own.employee(ana.person))
 
 
 def test_an_emergency_administrator_is_only_signed_out(own):

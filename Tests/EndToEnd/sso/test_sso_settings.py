@@ -6,7 +6,7 @@ import pytest
 from api_description import description
 from company import PASSWORD, Company, is_signed_in, refusal, refused
 from company_sign_in import API, Browser, set_up
-from held_levels import outcome, start_at
+from held_levels import outcome
 from openid_provider import DISCOVERY, Provider, error, query_of
 
 METHODS = f"{API}/sign-in/methods"
@@ -165,12 +165,6 @@ def test_a_private_provider_needs_the_setting(new_cluster):
     with Company(new_cluster, is_on=False, sso={"allowPrivate": False}) as company:
         assert refused(company.admin.test_provider) == "private_address"
         assert company.provider.requests == []
-
-
-def test_it_needs_feature_level_5(new_cluster):
-    _, admin = start_at(4, new_cluster)
-    assert outcome(admin, "GET", "/sso") == outcome(admin, "PUT", "/sso") == "needs_level"
-    assert admin.get(METHODS) == {"sso": None, "passwords": True}
 
 
 def test_changes_need_an_administrators_own_sign_in(company):

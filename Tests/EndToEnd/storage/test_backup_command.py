@@ -9,6 +9,7 @@ import time
 import pytest
 from driver.configuration import write_secret
 from driver.waiting import free_ports, wait_until
+from held_levels import NEWEST
 from setup_folders import roundhouse
 from test_scheduled_backups import FAILURES, SUCCESS, metrics, next_backup, skip_until
 
@@ -146,7 +147,7 @@ def test_backup_makes_the_checks_of_verify(new_cluster, tmp_path):
     node = new_cluster(nodes=1)[1]
     node.stop()
     backup = ("backup", "--config", node.path, "--to", tmp_path / "backup")
-    configure(node, newestLevel=2)
+    configure(node, newestLevel=NEWEST - 1)
     roundhouse(*backup, code=os.EX_PROTOCOL)
     assert not list(tmp_path.iterdir())
     # Another key is a fault of the configuration, not of the backup.

@@ -12,6 +12,7 @@ import pytest
 from desk import Desk, new_user
 from driver.configuration import write_secret
 from driver.waiting import wait_until
+from held_levels import NEWEST
 from make_fixture import KEY
 from setup_folders import contents, on_terminal, roundhouse
 
@@ -65,7 +66,7 @@ def test_the_configuration_must_fit(node, backup, tmp_path):
     for settings, code, reason in [
             ({"clusterKeyFile": "key"}, os.EX_CONFIG, "does not contain the cluster key"),
             ({"cluster": "other"}, os.EX_IOERR, "cluster local, not other"),
-            ({"newestLevel": 2}, os.EX_PROTOCOL, "feature level")]:
+            ({"newestLevel": NEWEST - 1}, os.EX_PROTOCOL, "feature level")]:
         path = changed(node, tmp_path / "node.json", **settings)
         assert reason in roundhouse("backup", "verify", backup, "--config", path, code=code).stderr
 
@@ -73,7 +74,7 @@ def test_the_configuration_must_fit(node, backup, tmp_path):
 @pytest.mark.parametrize("flags", [[], ["--force-new-cluster"], ["--rehearsal"]])
 def test_restore_refuses_a_level_that_the_node_cannot_run(node, backup, tmp_path, flags):
     data = tmp_path / "data"
-    path = changed(node, tmp_path / "node.json", newestLevel=2, dataDirectory=str(data))
+    path = changed(node, tmp_path / "node.json", newestLevel=NEWEST - 1, dataDirectory=str(data))
     refusal = roundhouse("restore", backup, "--config", path, *flags, code=os.EX_PROTOCOL)
     assert "feature level" in refusal.stderr and not data.exists()
 

@@ -28,12 +28,6 @@ def kept_rows(node):
         return database.execute(f"SELECT count(*) FROM {KEPT_TOTALS}").fetchone()[0]
 
 
-def moment(cluster, **delta):
-    """Counts from log time, which can be ahead of the wall clock after a hurried election."""
-    now = datetime.datetime.fromisoformat(cluster[1].status()["logTime"])
-    return (now + datetime.timedelta(**delta)).isoformat()
-
-
 def table(api, path):
     return list(csv.DictReader(api.attempt("GET", path).body.decode().splitlines()))
 
@@ -102,24 +96,6 @@ def test_two_weeks_read_the_same_after_retention_and_a_restore(new_cluster, tmp_
     assert admin.send("DELETE", f"{project}?confirm=true").status == 204
     cluster.advance_until("the totals go with the project", lambda: kept_rows(node) == 0)
     assert admin.get(f"{project}/numbers", **span)["gaps"] == ["deleted"]
-
-
-def test_deletions_below_level_4_are_flagged(new_cluster):
-    desk = Desk(new_cluster(nodes=1, changes={"newestLevel": 3}), None, ["Ana"], links=["ad"])
-    project, start = f"/api/v1/projects/{desk.id}", moment(desk.cluster)
-    session = begin(desk, new_user())
-    act(desk.admin, session, "complete")
-    assert desk.admin.get(f"{project}/numbers", **{"from": start})["gaps"] == []
-    for seconds in (1, 0):
-        desk.admin.put(project, {"sessionRetentionSeconds": seconds})
-        desk.cluster.advance_until("the session is deleted", lambda: is_gone(desk, session))
-        later = desk.admin.get(f"{project}/numbers", **{
-            "from": moment(desk.cluster), "to": moment(desk.cluster, days=1)})
-        assert later["gaps"] == ["running"]
-        assert later["before"]["gaps"] == ["deleted", "beforeCreation"]
-        assert desk.admin.get(f"{project}/links/report")["gaps"] == ["deleted"]
-        assert table(desk.admin, f"{project}/numbers?format=csv")[0]["gaps"].startswith("deleted")
-    desk.close()
 
 
 def test_undo_and_reply_targets_before_and_after_retention(new_cluster, standin):

@@ -15,6 +15,7 @@ from driver.bot_api import PROGRAM_PATH, BotApi
 from driver.configuration import write_secret
 from driver.seeding import SECRET
 from driver.waiting import free_ports, wait_until
+from held_levels import OLDEST_SERVED
 from hook_receiver import Receiver
 from make_fixture import cluster_over
 from node_control import start_nodes
@@ -106,9 +107,9 @@ def test_one_audit_record_has_the_time_and_the_lost_members(new_cluster, tmp_pat
         assert lost["before"].startswith("voter") and lost["after"] is None
 
 
-@pytest.mark.parametrize(("way", "level"), [("restore", None), ("restore", 4), ("recover", None)])
-def test_sessions_events_and_updates_get_unused_ids(new_cluster, standin, tmp_path, way, level):
-    settings = {"hooks": {"allowPrivate": True}, **({"newestLevel": level} if level else {})}
+@pytest.mark.parametrize("way", ["restore", "recover"])
+def test_sessions_events_and_updates_get_unused_ids(new_cluster, standin, tmp_path, way):
+    settings = {"hooks": {"allowPrivate": True}}
     cluster = new_cluster(nodes=1, telegram=standin.url, changes=settings)
     desk = Desk(cluster, standin, ["Ana"], {"botProgram": {"enabled": True}})
     program = BotApi(cluster[1].url + PROGRAM_PATH, desk.token)
@@ -174,7 +175,7 @@ def test_a_transaction_keeps_its_event_id(new_cluster, standin, tmp_path):
 
 
 @pytest.mark.parametrize("level", [1, 4, 5])
-def test_a_released_backup_keeps_its_level_and_reaches_a_new_member(new_cluster, tmp_path, level):
+def test_a_released_backup_reaches_a_new_member(new_cluster, tmp_path, level):
     cluster = cluster_over(FIXTURES / f"level-{level}", new_cluster)
     cluster.start()
     go_back(cluster, back_up(cluster, tmp_path / "backup"))
@@ -183,7 +184,7 @@ def test_a_released_backup_keeps_its_level_and_reaches_a_new_member(new_cluster,
                "--config", one.path)
     two.wait_ready()
     cluster.wait_level()
-    assert two.status()["level"] == level and two.status()["applied"] > 2**34
+    assert two.status()["level"] == OLDEST_SERVED and two.status()["applied"] > 2**34
     admin = Api(two.url)
     admin.sign_in("admin", "password of admin")
     if level >= 4:

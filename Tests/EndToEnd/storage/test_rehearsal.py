@@ -145,7 +145,7 @@ def test_a_rehearsal_calls_no_service_after_a_restart(new_cluster, outside, copy
 
 def test_a_node_that_joins_is_isolated_too_and_production_stays_apart(
         new_cluster, outside, copy_of, tmp_path):
-    production = new_cluster(nodes=1, changes={"newestLevel": 3})
+    production = new_cluster(nodes=1)
     desk = Desk(production, None, ["Ana"])
     backup = back_up(production[1], tmp_path / "backup.db")
     copy = copy_of(production[1], telegram={"apiURL": outside.url})

@@ -18,6 +18,7 @@ from driver.api import request
 from driver.bot_api import PROGRAM_PATH, BotApi
 from driver.configuration import write_secret
 from driver.waiting import wait_until
+from held_levels import NEWEST
 from hook_receiver import Receiver
 from node_control import new_joiner, start_nodes
 from setup_folders import contents, roundhouse
@@ -521,7 +522,7 @@ def test_another_cluster_of_the_same_name_is_not_mixed_in(archive, new_cluster, 
 
 
 def test_the_key_and_level_are_those_of_the_target(new_cluster, tmp_path):
-    archive = Archive(new_cluster, tmp_path, newestLevel=3)
+    archive = Archive(new_cluster, tmp_path, newestLevel=NEWEST - 1)
     node, user = archive.node, archive.customer()
     early = archive.moment()
     file = pathlib.Path(node.configuration["clusterKeyFile"])

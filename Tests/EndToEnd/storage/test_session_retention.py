@@ -208,10 +208,3 @@ def test_the_setting_is_audited_exported_and_imported(single, tmp_path):
     assert retain(desk, 0)["sessionRetentionSeconds"] is None
     admin_json(single, "import", document)
     assert desk.admin.get(path)["sessionRetentionSeconds"] == 7_776_000
-
-
-def test_retention_needs_feature_level_3(new_cluster):
-    desk = Desk(new_cluster(nodes=1, changes={"newestLevel": 2}), None, ["Ana"])
-    answer = desk.admin.attempt(
-        "PUT", f"/api/v1/projects/{desk.id}", {"sessionRetentionSeconds": 60})
-    assert (answer.status, answer.json()["code"]) == (409, "needs_level")

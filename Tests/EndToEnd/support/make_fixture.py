@@ -33,6 +33,7 @@ from fixture_level_7 import facts_since_level_7, leader_changes, use_level_7  # 
 
 # The cluster's key of every fixture.
 KEY = "6c6576656c2d312d666978747572652d6f662d74686520726f757465722121ab"
+FIXTURES = HERE.parents[1] / "Fixtures"
 FILES = ["log.db", "members", "spool.db", "state.db"]
 SETTINGS = {"limits": {"diskReserveMiB": 16, "passwordCost": 10, "signInsPerMinute": 600}}
 ALL = ("view", "reply", "transfer", "manage")
@@ -219,4 +220,4 @@ def make(base, has_corner_cases=True):
 
 
 if __name__ == "__main__":
-    print(make(HERE.parents[1] / "Fixtures"))
+    print(make(FIXTURES))

@@ -12,7 +12,7 @@ import Wire
     init() { project = world.project([]) }
 
     private var visible: VisibleFeatures? {
-        world.state.project(project).flatMap(world.state.visibleFeatures)
+        world.state.project(project).map(world.state.visibleFeatures)
     }
 
     /// Applies a command, which must tell consoles about the project.
@@ -68,9 +68,9 @@ import Wire
     @Test func `Only a member's own permission counts`() throws {
         var project = try #require(world.state.project(project))
         project.members = [Member(agent: AgentID(90), permissions: .all)]
-        #expect(world.state.visibleFeatures(of: project)?.permitted == [])
+        #expect(world.state.visibleFeatures(of: project).permitted == [])
         project.members.append(Member(agent: AgentID(91), permissions: .broadcast))
-        #expect(world.state.visibleFeatures(of: project)?.permitted == [.broadcasts])
+        #expect(world.state.visibleFeatures(of: project).permitted == [.broadcasts])
     }
 
     @Test func `Use at level 4 is announced with level 5, and not before`() throws {
@@ -80,9 +80,8 @@ import Wire
         world.done(.segments(.save(nil, in: id, by: nil, name: "a", CustomerFilter())))
         #expect(!world.applied.events.contains(.projectChanged(id)))
         let project = try #require(world.state.project(id))
-        #expect(world.state.visibleFeatures(of: project) == nil)
         world.done(.raiseLevel(to: .fifth))
         #expect(world.applied.events.contains(.projectChanged(id)))
-        #expect(world.state.visibleFeatures(of: project)?.inUse == [.customers])
+        #expect(world.state.visibleFeatures(of: project).inUse == [.customers])
     }
 }

@@ -34,7 +34,6 @@ import Wire
         #expect(lines(of: nil, in: world) == (level == .second ? [] : before))
         #expect(lines(of: ana, in: world).count == (level == .second ? AuditTrail.limit : 1_000))
         #expect(lines(of: ana, in: world).last == world.index)
-        #expect(world.state.hasUsedAuditShare(ana) == (level == .second))
         let rows = world.rows.keys.filter { $0.table == RowTable.audit.rawValue }
         #expect(rows.map(\.major).sorted() == world.state.trail.marks.map(\.index))
         #expect(try world.rebuilt() == world.state)

@@ -15,17 +15,17 @@ import Testing
         #expect(BackupHealth(newest: nil, due: 0, hasFailed: true, now: 1).state == .overdue)
     }
 
-    @Test func `the backups of a peer with an earlier release are unknown`() throws {
+    @Test func `the backups of an unreachable peer are unknown`() {
         var status = SharedStatus(
-            version: "0.4.0", room: .ok, freeBytes: nil, isReady: true, elections: [])
+            version: "0.6.0", room: .ok, freeBytes: nil, isReady: true, elections: [])
         status.backup = BackupHealth(.unscheduled)
         #expect(SharedStatus(status.encoded)?.backup == status.backup)
-        // Release 0.5.0 added two bytes here, and 0.6.0 three more.
-        #expect(SharedStatus(Array(status.encoded.dropLast(3)))?.backup == status.backup)
-        let older = try #require(SharedStatus(Array(status.encoded.dropLast(5)))).backup
-        #expect(BackupHealth(members: [status.backup, older]).state == .unknown)
+        // Release 0.6.0 lacks the last byte.
+        #expect(SharedStatus(Array(status.encoded.dropLast()))?.backup == status.backup)
+        let absent = BackupHealth(.unknown)
+        #expect(BackupHealth(members: [status.backup, absent]).state == .unknown)
         let recent = BackupHealth(.recent, newest: 5)
-        #expect(BackupHealth(members: [older, recent]) == recent)
+        #expect(BackupHealth(members: [absent, recent]) == recent)
         #expect(BackupHealth.warning(for: []) == nil)
     }
 }

@@ -20,25 +20,8 @@ import Wire
         #expect(try PeerHandshake.Hello(&reader).levels == levels)
     }
 
-    @Test func `a release without levels takes them for a part of the nonce, and answers for it`()
-        throws
-    {
-        let bytes = hello(.init(newest: .second, inForce: .first)).encoded()
-        // As that release reads a hello: fields in order, the last one of at most 32 bytes.
-        var reader = ByteReader(bytes)
-        try reader.skip(4 + 2 + 1)
-        _ = try reader.text(limit: 64)
-        try reader.skip(8 + 8)
-        _ = try reader.text(limit: 512)
-        #expect(try reader.blob(limit: 32).count == 26 && reader.isAtEnd)
-        // What it says itself has sixteen bytes there: it knows the first level.
-        let plain = Array(bytes.dropLast(27)) + [16] + [UInt8](repeating: 1, count: 16)
-        reader = ByteReader(plain)
-        let theirs = try PeerHandshake.Hello(&reader)
-        var first = PeerHandshake.Levels(newest: .first, inForce: .first, answersProbes: false)
-        first.tracksDirectories = false
-        #expect(theirs.levels == first)
-        #expect(theirs.encoded() == plain, "both compute proofs over the same bytes")
+    @Test func `a hello has the two flags that the previous release reads`() {
+        #expect(hello(.init()).nonce.dropFirst(PeerHandshake.nonceBytes + 8) == [1, 1])
     }
 
     private func identity(
@@ -51,10 +34,10 @@ import Wire
 
     @Test func `each learns what the other knows`() throws {
         let nodes = try LinkedNodes()
-        let one = try nodes.start(identity(1, newest: .second, inForce: .first))
-        let two = try nodes.start(identity(2, newest: .first, inForce: .first))
+        let one = try nodes.start(identity(1, newest: .newest, inForce: .first))
+        let two = try nodes.start(identity(2, newest: .oldestServed, inForce: .first))
         nodes.run { one.isUp(2) && two.isUp(1) }
-        #expect(one.levels(of: 2).newest == .first && two.levels(of: 1).newest == .second)
+        #expect(one.levels(of: 2).newest == .oldestServed && two.levels(of: 1).newest == .newest)
     }
 
     /// Whether the one that is too old dials or is dialled, it hears why.
@@ -63,12 +46,21 @@ import Wire
         let nodes = try LinkedNodes()
         var heard: [NodeID: [PeerRefusal]] = [:]
         for node in [1, 2] as [UInt64] {
-            let levels: FeatureLevel = node == old ? .first : .second
+            let levels: FeatureLevel = node == old ? .oldestServed : .newest
             let links = try nodes.start(identity(node, newest: levels, inForce: levels))
             links.onOutdated = { heard[NodeID(node), default: []].append($0) }
         }
         nodes.run { heard[NodeID(old)] != nil }
-        #expect(heard[NodeID(old)]?.first == .outdated(knows: .first, needs: .second))
+        #expect(heard[NodeID(old)]?.first == .outdated(knows: .oldestServed, needs: .newest))
         #expect(heard.count == 1 && nodes.news.isEmpty)
+    }
+
+    @Test(arguments: [1, 2] as [UInt64])
+    func `a release before the previous one is refused`(old: UInt64) throws {
+        let nodes = try LinkedNodes()
+        _ = try nodes.start(identity(old, newest: .sixth, inForce: .sixth))
+        let upgraded = try nodes.start(identity(3 - old, newest: .newest, inForce: .sixth))
+        nodes.run { upgraded.oldPeer != nil }
+        #expect(upgraded.oldPeer == NodeID(old) && !upgraded.isUp(NodeID(old)))
     }
 }

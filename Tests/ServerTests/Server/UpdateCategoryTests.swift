@@ -23,11 +23,11 @@ import Wire
     private static let press = #"{"id":"5",\#(person),"data":"d"}"#
 
     private func classify(
-        _ field: String, _ json: String, level: FeatureLevel = .newest, usesChats: Bool = true
+        _ field: String, _ json: String, usesChats: Bool = true
     ) throws -> UpdateCategory {
         let body = Array(#"{"update_id":1,"\#(field)":\#(json)}"#.utf8)
         return UpdateCategory(
-            try Update.decode(body), body: body, level: level, usesConnectedChats: usesChats)
+            try Update.decode(body), body: body, usesConnectedChats: usesChats)
     }
 
     private func name(_ category: UpdateCategory) -> String {
@@ -55,12 +55,8 @@ import Wire
         #expect(name(try classify(field, json)) == expected)
     }
 
-    @Test func `Groups and account links need their level, and groups a project that uses them`()
-        throws
-    {
+    @Test func `Groups need a project that uses them`() throws {
         #expect(name(try classify("message", Self.inGroup, usesChats: false)) == "unsupported")
-        #expect(name(try classify("message", Self.inGroup, level: .fourth)) == "unsupported")
-        #expect(name(try classify("message", Self.linkStart, level: .fourth)) == "message")
     }
 
     @Test func `Only a press and an unsupported update have a follow-up`() throws {

@@ -43,7 +43,7 @@ export async function openAccount(page, section) {
     page.replaceChildren(
         pageHead(t('nav.page.account'), t('account.intro', { name, login })),
         preferenceCard(), languages.node, telegramAccountCard(),
-        ...maxCannedReplies ? [personalRepliesCard(maxCannedReplies)] : [],
+        personalRepliesCard(maxCannedReplies),
         notifications.node, push.node, ...company, ...credentials, signIns.node);
     const draw = () => {
         if (!state.me) return;
@@ -83,7 +83,7 @@ function checkbox(name, label) {
 function preferenceCard() {
     const themes = ['auto', 'light', 'dark'].map((code) => [code, t(`account.themes.${code}`)]);
     return card(t('account.preferences'),
-        h('p.hint', state.me.preferences ? t('account.stored') : t('account.storedLocally')),
+        h('p.hint', t('account.stored')),
         h('div.accountfields',
             field(t('account.language'), menuOf('language',
                 [['', t('account.browserLanguage')], ...Object.entries(LANGUAGES)])),

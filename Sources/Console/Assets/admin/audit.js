@@ -51,7 +51,7 @@ function showLog(page, names) {
         ...isSignIns ? {
             filename: 'sign-ins.csv',
             columns: [t('audit.time'), t('audit.by'), t('audit.action'), t('audit.details')],
-            whenEmpty: [t('audit.noSignIns'), t('audit.noSignInsHint')],
+            whenEmpty: [t('audit.noSignIns')],
         } : {
             filename: 'audit.csv',
             columns: [t('audit.time'), t('audit.actor'), t('audit.action'), t('audit.changes')],

@@ -81,7 +81,7 @@ function showExpiry(node, expiry) {
         h('div', h('p', expiryWarning(expiry)), h('p', t('cluster.certificateHint'))));
 }
 
-/** `backup` is absent in a rehearsal, and from a node of an earlier release. */
+/** `backup` is absent in a rehearsal. */
 function showBackup(node, backup) {
     const isLate = ['overdue', 'unknown', 'unscheduled'].includes(backup?.state);
     const stoppedAt = backup?.offSiteStoppedAt;
@@ -127,9 +127,10 @@ function health(cluster) {
 }
 
 function keyFigures(cluster) {
-    const { nodes, level } = cluster;
+    const { nodes, level, levelRisesAt } = cluster;
     const count = nodes.filter((each) => each.isReachable).length;
     const supported = Math.min(...nodes.map((each) => each.newestLevel ?? 0));
+    const isUpgrading = nodes.some((each) => each.newestLevel > level);
     const spare = Math.max(0, spareVoters(cluster));
     const ifCurrent = (text) => (cluster.isStale ? t('cluster.unknown') : text);
     return [
@@ -137,7 +138,8 @@ function keyFigures(cluster) {
         [t('cluster.reachable'), ifCurrent(t('cluster.ofTotal', { count, total: nodes.length }))],
         [t('cluster.tolerance'), ifCurrent(t('cluster.spare', { count: spare }))],
         [t('cluster.level'), number(level),
-            supported > level && t('cluster.levelAvailable', { level: supported })],
+            levelRisesAt ? t('cluster.levelRises', { level: supported, time: full(levelRisesAt) })
+                : isUpgrading && t('cluster.levelWaits')],
     ];
 }
 

@@ -15,7 +15,7 @@ import { drawnAt, objectionTo, showNewest } from './onscreen.js';
 import { conclusively } from '../state/outcome.js';
 import { startRecording } from './outcomes/record.js';
 import {
-    absorbSession, changed, forgetSession, hasBot, hasWrittenSince, isConnectedChat, isErased,
+    absorbSession, changed, forgetSession, hasBot, isConnectedChat, isErased,
     isInUse, isMe, isMine, isWritable, listed, LISTS, may, maySee, project, session as latest,
     state, talk, workOn,
 } from '../state/store.js';
@@ -335,7 +335,7 @@ const offerUndo = ({ id }, title, run) => tell(title, {
 const snooze = (session, checks) => openWhenLoaded(queued(() => import('./conversation/snooze.js')),
     (loaded) => askSnooze(session, loaded, checks)).catch(alertNotLoaded);
 
-function askSnooze(session, { openSnooze }, { seen, hasNews, afterUnsent }) {
+function askSnooze(session, { openSnooze }, { seen, afterUnsent }) {
     const { name } = session.customer;
     openSnooze(session, async (until, dialog) => {
         const moveOn = moveOnFrom(session, dialog);
@@ -346,11 +346,6 @@ function askSnooze(session, { openSnooze }, { seen, hasNews, afterUnsent }) {
         });
         if (!snoozed) return;
         const undo = () => wake(snoozed).catch((problem) => refused(problem, 'wake', session));
-        // Below feature level 5, the cluster ignores `seen`.
-        if (hasNews(snoozed)) {
-            refused(newMessage(), 'snooze', session);
-            return undo();
-        }
         moveOn();
         offerUndo(session, t('action.snoozed', { name, time: dayAndTime(until) }), () => {
             openSession(`#/mine/${session.id}`);
@@ -377,13 +372,6 @@ async function complete(session, { seen, hasNews, afterUnsent }) {
     await afterUnsent();
     if (hasNews()) throw newMessage();
     const completed = await carryOut(session, 'complete', { seen }) ?? session;
-    // Below feature level 5, the cluster ignores `seen`.
-    if (completed.state === 'completed' && hasWrittenSince(session, completed)) {
-        await reopen(completed).then(
-            () => refused(newMessage(), 'complete', session),
-            (problem) => refused(problem, 'reopen', session));
-        return;
-    }
     moveOn();
     offerUndo(session, t('action.completed', { name }), async () => {
         // What the agent types next is for this customer, however long the request takes.

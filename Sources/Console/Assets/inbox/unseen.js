@@ -15,7 +15,7 @@ export const isFromCustomer = (item) => (item.kind === 'edited' && !item.locatio
     || (item.kind === 'message' && item.from === 'customer');
 
 /**
- * Notes what the page has of a session. Returns { seen, hasNews(copy) }: the log index for the
+ * Notes what the page has of a session. Returns { seen, hasNews() }: the log index for the
  * API's field `seen`, and whether the page has learnt of a later message or edit since.
  */
 export function noteSeen(session) {
@@ -31,6 +31,6 @@ export function noteSeen(session) {
         && itemsOf(one).some((item) => Number(item.ordinal) > last && isFromCustomer(item));
     return {
         seen: index ? String(index) : undefined,
-        hasNews: (copy = latest(id) ?? session) => hasWrittenSince(session, copy) || hasNewItem(),
+        hasNews: () => hasWrittenSince(session, latest(id) ?? session) || hasNewItem(),
     };
 }

@@ -14,7 +14,7 @@ export const ACCOUNT_DEFAULTS = {
         CHANNELS.map((channel) => [`${event}-${channel}`, 'yes']))),
 };
 
-const DEFAULTS = { ...ACCOUNT_DEFAULTS, panel: 'yes', replyLanguages: '' };
+const DEFAULTS = { ...ACCOUNT_DEFAULTS, panel: 'yes' };
 const listeners = [];
 
 /** Preferences from another node. They apply at once, but are stored only after the sign-in. */

@@ -13,7 +13,7 @@ const CONSENT_TIMEOUT = 3_000;
 /** A draining node waits 3 seconds for its consoles. */
 const RELAY_TIMEOUT = 2_000;
 
-/** Whether a node serves this page as its guest. Releases before 0.3.0 do not. */
+/** Whether a node serves this page as its guest. */
 export const acceptsGuest = (url) => fetch(`${url}/api/v1/me`, {
     cache: 'no-store', credentials: 'omit', signal: AbortSignal.timeout(CONSENT_TIMEOUT),
     headers: { Authorization: `Ticket ${currentTicket()}` },

@@ -23,16 +23,8 @@ const cancelledKeys = new Set();
 
 const pause = (time) => new Promise((done) => { setTimeout(done, time); });
 
-/** Cancels a request. Returns { isCancelled, id }, or null below feature level 4. */
-export async function cancelRequest(key) {
-    try {
-        return (await post('/me/requests/cancel', { key })).data;
-    } catch (problem) {
-        // Release 0.2.0 does not have the route.
-        if (problem.code === 'needs_level' || problem.status === 404) return null;
-        throw problem;
-    }
-}
+/** Cancels a request. Returns { isCancelled, id }. */
+export const cancelRequest = async (key) => (await post('/me/requests/cancel', { key })).data;
 
 /** Repeats the cancellation until a node answers, or the agent is signed out. */
 async function settle(change) {

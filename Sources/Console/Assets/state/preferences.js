@@ -1,5 +1,5 @@
 // Keeps the browser's preferences and the account's the same. Changes that the cluster has not
-// stored, during an outage or below feature level 3, stay in the browser until it can.
+// stored, as during an outage, stay in the browser until it can.
 
 import { put } from '../lib/api.js';
 import { LANGUAGES, browserLanguage, language } from '../lib/i18n.js';
@@ -77,5 +77,5 @@ whenChosen((name) => {
 });
 watch(save);
 addEventListener('storage', ({ key }) => {
-    if (NAMES.includes(key) || key === 'replyLanguages') changed();
+    if (NAMES.includes(key)) changed();
 });

@@ -412,7 +412,7 @@ export const hasBot = (projectID) => state.me.projects.some((each) => each.hasBo
 export const manages = (projectID) => state.me.agent.isAdmin || (projectID
     ? may(projectID, 'manage') : state.me.projects.some((each) => may(each.id, 'manage')));
 
-/** Whether the navigation has a project's optional feature. Below feature level 5, it has all. */
+/** Whether the navigation has a project's optional feature. An unknown project has all. */
 export const listsFeature = ({ visibleFeatures }, feature) => !visibleFeatures
     || Object.values(visibleFeatures).some((features) => features.includes(feature));
 

@@ -35,7 +35,7 @@ async function followBot(isFollowed) {
     dropBotSessionsBefore(isFollowed ? await loadList('bot') : Infinity);
 }
 
-/** The `watch` state of a page, across its connections. An older node ignores the message. */
+/** The `watch` state of a page, across its connections. */
 export class Watching {
     #live;
     #reload;

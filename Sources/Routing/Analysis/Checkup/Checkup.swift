@@ -179,7 +179,7 @@ extension RoutingState {
             deliveries: check(.deliveries, slot, evidence, at: time),
             botProgram: hasProgram(project) ? check(.botProgram, slot, evidence, at: time) : nil,
             chats: hasChats ? check(.chats, slot, evidence, at: time) : nil,
-            recommendsReassigning: level.has(.unifiedReassignment) && !reassigns)
+            recommendsReassigning: !reassigns)
     }
 
     private func check(

@@ -104,13 +104,6 @@ extension AuditTrail.Mark {
 }
 
 extension RoutingState {
-    /// Whether one more change to an agent's own account would take more than the agent's share of
-    /// the audit log. Only possible below level 3, where all lines share one limit.
-    public func hasUsedAuditShare(_ agent: AgentID) -> Bool {
-        let share = AuditTrail.Share(actor: agent, kind: .ownAccount)
-        return !level.has(.auditShares) && trail.counts[share, default: 0] >= share.kind.limit
-    }
-
     /// The rows of audit lines, newest first, from the end or from before one: those of one actor
     /// or of all, of the projects that `isShown` says (nil: what belongs to none).
     public func auditLines(

@@ -138,4 +138,14 @@ extension RoutingState {
         }
         return (text, placeholders)
     }
+
+    /// Whether an agent could answer. A stale page stops no clock: what its agent does not see is
+    /// to go to somebody else.
+    func isReceiving(_ desk: Int, in slot: Int) -> Bool {
+        if hasPhonePeriod(desks[desk].account.id, in: slot) { return true }
+        let grace = rooms[slot].project.settings.hiddenGraceMilliseconds
+        let reasons = desks[desk].absence(at: now.time, graceMilliseconds: grace).reasons
+        let isStale = desks[desk].pages.staleSince(at: now.time) != nil
+        return reasons.isEmpty || isStale && reasons == .notReceiving
+    }
 }

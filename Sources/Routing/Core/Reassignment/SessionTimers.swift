@@ -132,6 +132,14 @@ extension RoutingState {
         clock.holds.update(isHeld: heldUntil(slot, at: now.time) != nil, at: now.time)
         precondition(clock == timers.clock, "a timer clock that should have started or stopped")
     }
+
+    /// The session is answered, or no longer its owner's.
+    mutating func unwatch(_ session: inout Session) {
+        session.isReplyPaused = false
+        guard let reading = session.replyDue, let owner = session.owner else { return }
+        session.replyDue = nil
+        if !level.has(.unifiedReassignment) { removeFromWatch(session, of: owner, due: reading) }
+    }
 }
 
 /// An agent in one project.

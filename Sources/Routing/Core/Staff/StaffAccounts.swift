@@ -97,9 +97,7 @@ extension RoutingState {
     /// Whether a project knows a member of its team by another username.
     public func isNewUsername(_ username: Text, of user: TelegramID, in project: ProjectID) -> Bool
     {
-        guard level.has(.staffUsernames), staffMember(user, in: project) != nil else {
-            return false
-        }
+        guard staffMember(user, in: project) != nil else { return false }
         let known: [Text?] = [
             records.staff.owners[user].flatMap { telegramAccount(of: $0) }?.account.username,
             colleague(user, of: project)?.account.username,

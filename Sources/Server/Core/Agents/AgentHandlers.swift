@@ -47,10 +47,8 @@ struct AgentHandlers: Handlers {
             if let problem = lookAlikeProblem(login) { return call.respond(problem) }
             let command = Command.createAgent(
                 by: call.caller.agent, login: login, name: name, passwordHash: hash,
-                isAdmin: body.isAdmin ?? false,
-                loginKey: node.level.has(.uniqueLogins) ? LoginIndex.hash(of: login) : nil)
-            let check = call.tokenCheck(creatingAdministrator: body.isAdmin == true)
-            call.submit(command, unless: check) { id in
+                isAdmin: body.isAdmin ?? false, loginKey: LoginIndex.hash(of: login))
+            call.submit(command) { id in
                 guard let agent = state.agent(AgentID(id)) else {
                     return call.respond(Problem.notFound)
                 }
@@ -60,7 +58,7 @@ struct AgentHandlers: Handlers {
     }
 
     /// Refuses a look-alike of an account that this node knows. The cluster judges an exact match,
-    /// which may be a retry, and from level 3 on also accounts that are created concurrently.
+    /// which may be a retry, and also accounts that are created concurrently.
     private func lookAlikeProblem(_ login: Text) -> Problem? {
         let existing = passwords.loginIndex.lookAlikes(of: login.string, in: node.state)
         guard let other = existing.first, !existing.contains(login) else { return nil }
@@ -90,19 +88,13 @@ struct AgentHandlers: Handlers {
         if body.password != nil, id == call.caller.agent {
             // Whoever has the token would have a sign-in by it, also when the token is revoked.
             try call.requireSignIn()
-            if node.level.has(.passwordChangeSignsOut) { change.staying = call.caller.tokenHash }
+            change.staying = call.caller.tokenHash
         }
         let send = { (change: AgentChange) in
             let command = Command.updateAgent(id, by: call.caller.agent, change)
-            call.submit(command, unless: call.tokenCheck(change, of: id)) { _ in
-                respondAgent(id, call)
-            }
+            call.submit(command) { _ in respondAgent(id, call) }
         }
-        guard body.password != nil else {
-            let isRename = id == call.caller.agent && body.touchesOnlyOwnFields
-            if isRename, state.hasUsedAuditShare(id) { throw .auditShareUsed }
-            return send(change)
-        }
+        guard body.password != nil else { return send(change) }
         let password = try API.checkedPassword(body.password)
         let proceed = {
             hashPassword(password, call) { hash in
@@ -128,11 +120,4 @@ struct AgentHandlers: Handlers {
         passwords.hash(
             password, for: .account(call.caller.agent), call.exchange, completion: completion)
     }
-}
-
-extension Problem {
-    fileprivate static let auditShareUsed = accountLimit(
-        "This account has been edited by its owner so often that more edits would evict other "
-            + "accounts' entries from the audit log. Nothing was changed.",
-        hint: "Ask another administrator to make the change, or run `roundhouse level raise`.")
 }

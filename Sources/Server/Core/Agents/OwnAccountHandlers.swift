@@ -28,7 +28,7 @@ struct OwnAccountHandlers: Handlers {
         me.isRehearsal = loop.isIsolated ? true : nil
         me.manual = context.manual.isAvailable ? ManualSite.path : nil
         me.preferences = preferences(of: call.caller)
-        me.maxCannedReplies = node.level.has(.personalReplies) ? PersonalReply.maxCount : nil
+        me.maxCannedReplies = PersonalReply.maxCount
         let agent = call.caller.agent
         let projects = state.projects(seenBy: agent).compactMap(state.project)
         call.respond(me, filling: "projects", with: projects) {
@@ -36,16 +36,15 @@ struct OwnAccountHandlers: Handlers {
         }
     }
 
-    /// The caller's preferences; nil below feature level 3 and for an API token.
+    /// The caller's preferences; nil for an API token.
     private func preferences(of caller: Caller) -> [String: String]? {
-        guard node.level.has(.accountPreferences), caller.scopes == nil else { return nil }
+        guard caller.scopes == nil else { return nil }
         let pairs = state.preferences(of: caller.agent).map { ($0.name.string, $0.value.string) }
         return Dictionary(pairs) { first, _ in first }
     }
 
     private func setPreferences(_ call: APICall) throws(Problem) {
         try call.requireSignIn()
-        guard node.level.has(.accountPreferences) else { throw .needsLevel }
         let given = try call.body(API.Preferences.self).preferences
         let changes = given.prefix(AccountPreference.maxCount).map {
             AccountPreference(name: Text($0.key), value: Text($0.value))

@@ -38,7 +38,6 @@ struct PersonalReplyHandlers: Handlers {
         }
         routes.api(.delete, "/me/canned-replies/*", scope: .sessions) { call throws(Problem) in
             try call.requireSignIn()
-            guard node.level.has(.personalReplies) else { throw .needsLevel }
             let id = try call.id(0, as: PersonalReplyID.self)
             call.perform(.preferences(.deleteReply(call.caller.agent, id)))
         }
@@ -46,7 +45,6 @@ struct PersonalReplyHandlers: Handlers {
 
     private func save(replacing old: PersonalReplyID?, _ call: APICall) throws(Problem) {
         try call.requireSignIn()
-        guard node.level.has(.personalReplies) else { throw .needsLevel }
         let body = try call.body(Body.self)
         let content = CannedReply(
             name: try API.checked(body.name.unpadded, "name", 1...DeskBook.Limits.name),

@@ -60,7 +60,6 @@ struct StaffHandlers: Handlers {
 
     private func issueLink(_ call: APICall) throws(Problem) {
         try call.requireSignIn()
-        guard node.level.has(.staffAccounts) else { throw .needsLevel }
         let wanted =
             call.exchange.request.body.isEmpty ? nil : try call.body(LinkRequest.self).project
         let projects = linkingProjects(of: call.caller.agent)

@@ -15,7 +15,6 @@ extension OperatorHandlers {
 
     func rotateKey(_ exchange: Exchange) throws(Problem) {
         let body = try JSON.decode(KeyRotationRequest.self, from: exchange.request.body)
-        guard node.level.has(.keyRotation) else { throw .needsLevel }
         if let problem = node.outOfRoom { throw problem }
         let active = secrets.active.fingerprint
         let unused = body.fingerprints.compactMap { Hex.decode($0) }.first {

@@ -41,7 +41,7 @@ extension OperatorHandlers {
     /// section after its first start. Other members need the address to send it a snapshot.
     func recordOwnAddress(then proceed: @escaping () -> Void) {
         let id = configuration.node
-        guard node.level.has(.memberAddresses), let address = configuredAddress,
+        guard let address = configuredAddress,
             node.statusView.membership.contains(where: { $0.node == id.rawValue && $0.peer == nil })
         else { return proceed() }
         // A node without an address dials the others, so a failure does not prevent the addition.

@@ -69,13 +69,6 @@ final class OperatorHandlers: ContextUser {
         switch (body.add, body.update, body.remove) {
         case (let add?, nil, nil):
             let (id, address) = (NodeID(add.node), try API.within("add", peerAddress(of: add)))
-            // Any member, the new one included, may run release 0.1.0, which never dials a name.
-            let all = node.statusView.membership.compactMap(\.peer) + ["\(address)"]
-            if !node.level.has(.memberAddresses),
-                let name = all.last(where: { SocketAddress($0) == nil })
-            {
-                throw .needsLevel(forName: name)
-            }
             logChange("add node \(id) at \(address)")
             requireUnused(address, by: id, exchange) { [self] in
                 recordOwnAddress { self.perform(.add(id, address: address.stored), exchange) }
@@ -234,13 +227,6 @@ extension Problem {
             + "would lose them.",
         hint: "Try again in a moment. To discard the clicks, send the removal request to another "
             + "node.")
-    fileprivate static func needsLevel(forName name: String) -> Problem {
-        Problem(
-            409, "needs_level", "Feature level too low",
-            detail: "Below feature level 3, adding a member requires an IP address for every "
-                + "member, because release 0.1.0 cannot resolve \(name).",
-            hint: "Use IP addresses, or upgrade every node and run `roundhouse level raise`.")
-    }
     fileprivate static let unknownLogin = Problem(
         404, "unknown_login", "Account not found", detail: "No account has this login.",
         hint: "Logins are case-sensitive. The audit log lists account names.")

@@ -118,7 +118,6 @@ struct CustomerListHandlers: Handlers {
         _ export: CustomerExport, as form: CSV.Form, of project: ProjectID, segment: Text,
         _ call: APICall
     ) throws(Problem) {
-        guard node.level.has(.customerLists) else { throw .needsLevel }
         if let refusal = node.refusalOfChanges { throw refusal }
         try call.hold(quotas.scans)
         let listed = CustomerQuery(

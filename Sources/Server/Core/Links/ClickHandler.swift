@@ -221,9 +221,8 @@ final class ClickHandler {
                 link.terms.completed(
                     ClickQuery.stored(repaired, limit: ClickIntake.Limits.textBytes)))
         )
-        // Without an address it would tell models of telephones apart and not people. The first
-        // feature level has no place for it.
-        if !click.address.isEmpty, node.level.has(.clickFingerprints) {
+        // Without an address it would tell models of telephones apart and not people.
+        if !click.address.isEmpty {
             click.fingerprint = fingerprint(of: [click.address, click.userAgent, click.language])
         }
         let led = link.rule(for: query)
@@ -251,16 +250,12 @@ final class ClickHandler {
     private func token(
         for click: Click, on link: PreparedLink, _ rule: LinkTerms.Rule?, _ language: Text
     ) -> [UInt8] {
-        var token = StartToken(link: link.id, key: click.key, at: click.at)
-        // Nodes of the first feature level read no others.
-        if node.level.has(.linkTerms) {
-            let project = rule?.project ?? link.project
-            token = StartToken(
-                link: link.id, key: click.key, at: click.at, language: language,
-                pool: rule?.pool ?? (project == link.project ? link.pool : nil), project: project)
-            if let rule, rule.headStartSeconds > 0 {
-                token.rule = link.terms.rules.firstIndex(of: rule)
-            }
+        let project = rule?.project ?? link.project
+        var token = StartToken(
+            link: link.id, key: click.key, at: click.at, language: language,
+            pool: rule?.pool ?? (project == link.project ? link.pool : nil), project: project)
+        if let rule, rule.headStartSeconds > 0 {
+            token.rule = link.terms.rules.firstIndex(of: rule)
         }
         return token.text(key: tokenKeys[0].key)
     }
@@ -287,7 +282,7 @@ final class ClickHandler {
                 link: token.link, key: token.key, clickedAt: token.at, language: token.language,
                 pool: token.pool, project: token.project, headStartSeconds: headStart(of: token))
         }
-        guard node.level.has(.startCodes), StartLink.isValidPayload(Text(value)),
+        guard StartLink.isValidPayload(Text(value)),
             let (link, suffix) = state.link(startValue: Text(value), in: project, at: node.logTime)
         else { return .text(payload) }
         let clickID: Text = ClickTracking.isPlaceholder(suffix.utf8) ? "" : suffix
@@ -295,7 +290,7 @@ final class ClickHandler {
         var start = CodeStart(
             link: link.id, value: payload, clickID: clickID, query: Text(link.terms.completed([])),
             fingerprint: link.terms.addresses == .dropped ? 0 : fingerprint(of: visitor))
-        if node.level.has(.uniqueClickIDs), !clickID.isEmpty {
+        if !clickID.isEmpty {
             // It uses no cluster key, so that it outlasts a rotation. Stored keys are signed.
             let hash = SHA256.hash(Array("\(project) \(link.id) \(clickID)".utf8))
             start.clickHash = hash.prefix(8).reduce(UInt64(0)) { $0 << 8 | UInt64($1) } >> 1
@@ -322,7 +317,7 @@ final class ClickHandler {
     /// at the click.
     private func language(in query: [UInt8], _ rule: LinkTerms.Rule?) -> Text {
         if let rule, !rule.language.isEmpty { return rule.language }
-        guard !query.isEmpty, node.level.has(.linkTerms) else { return "" }
+        guard !query.isEmpty else { return "" }
         return URLEncoding.items(query).first { $0.name == "lang" }?.value ?? ""
     }
 

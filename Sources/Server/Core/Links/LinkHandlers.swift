@@ -49,7 +49,7 @@ struct LinkHandlers: Handlers {
             terms == LinkTerms()
             ? .createLink(by: call.caller.agent, settings)
             : .makeLink(by: call.caller.agent, settings, terms)
-        submit(command, with: settings, of: nil, call) { id in
+        submit(command, call) { id in
             guard let link = state.link(LinkID(id)) else { return call.respond(Problem.notFound) }
             call.respond(linkView(link), status: 201)
         }
@@ -64,18 +64,8 @@ struct LinkHandlers: Handlers {
         return new.code
     }
 
-    /// Submits a link's settings. Below level 4, `apply` accepts a look-alike of another code.
-    private func submit(
-        _ command: Command, with settings: LinkSettings, of link: Link?, _ call: APICall,
-        done: @escaping (Int64) -> Void
-    ) {
-        let check: APICall.Precheck = {
-            node.state.hasLookAlike(of: settings, besides: link?.id) ? Self.codeTaken : nil
-        }
-        let needsCheck = !node.level.has(.uniqueLinkCodes) && settings.code != link?.settings.code
-        call.submit(
-            command, unless: needsCheck ? check : nil,
-            refused: { Self.linkProblem($0, call.caller) }, done: done)
+    private func submit(_ command: Command, _ call: APICall, done: @escaping (Int64) -> Void) {
+        call.submit(command, refused: { Self.linkProblem($0, call.caller) }, done: done)
     }
 
     private static let codeTaken = Problem(
@@ -102,7 +92,7 @@ struct LinkHandlers: Handlers {
             terms == link.terms && body.version == nil
             ? .updateLink(link.id, by: call.caller.agent, settings)
             : .editLink(link.id, by: call.caller.agent, version: body.version, settings, terms)
-        submit(command, with: settings, of: link, call) { _ in respondLink(link.id, call) }
+        submit(command, call) { _ in respondLink(link.id, call) }
     }
 
     func respondLink(_ id: LinkID, _ call: APICall) {

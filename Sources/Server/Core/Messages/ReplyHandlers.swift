@@ -21,7 +21,7 @@ struct ReplyHandlers: Handlers {
         var message = OutgoingMessage(id, by: call.caller.agent, text: text, entities)
         message.original = try body.original?.checked()
         try prepare(message, replyTo: body.replyTo, isConfirmed: body.confirm ?? false, call) {
-            call.queue($0.command(at: node.level), in: id)
+            call.queue(.send($0), in: id)
         }
     }
 
@@ -77,7 +77,7 @@ extension APICall {
         struct Queued: Encodable { var outbox: String }
         submit(command, refused: refused, undone: settled) { id in
             settled()
-            // Below level 4, the session's ID stands for the outcome `blocked`.
+            // In a response that was stored below level 4, the session's ID stands for `blocked`.
             guard id != session.rawValue else { return respond(Problem.textBlocked(command)) }
             respond(Queued(outbox: "\(id)"), status: exchange.request.method == .post ? 201 : 202)
         }

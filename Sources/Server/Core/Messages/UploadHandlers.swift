@@ -19,15 +19,13 @@ struct UploadHandlers: Handlers {
     }
 
     private func admit(_ byteCount: Int, _ call: APICall) throws(Problem) -> UploadShare {
-        try room(for: WantedUpload(call), byteCount, call)
+        _ = try WantedUpload(call)
+        return try room(for: byteCount, call)
     }
 
     /// Room for a file that its sender may send; else why not.
-    private func room(
-        for wanted: WantedUpload, _ byteCount: Int, _ call: APICall
-    ) throws(Problem) -> UploadShare {
+    private func room(for byteCount: Int, _ call: APICall) throws(Problem) -> UploadShare {
         if let problem = node.outOfRoom { throw problem }
-        guard node.level >= wanted.level else { throw .needsLevel }
         let id = try call.id(0, as: SessionID.self)
         try checkSender(of: id, call)
         guard byteCount > 0 else { throw .emptyUpload }
@@ -63,7 +61,7 @@ struct UploadHandlers: Handlers {
         if let known = call.exchange.room as? UploadShare, known.bytes == bytes.count {
             share = known
         } else {
-            share = try room(for: wanted, bytes.count, call)
+            share = try room(for: bytes.count, call)
         }
         let files = try wanted.files(in: bytes)
         var message = OutgoingMessage(
@@ -91,7 +89,7 @@ struct UploadHandlers: Handlers {
         (message.file, message.moreFiles) = (offers.first, Array(offers.dropFirst()))
         // The outbox holds the files from here on, unless the request was refused or a retry.
         call.queue(
-            message.command(at: node.level), in: message.session,
+            .send(message), in: message.session,
             settled: { for offer in offers { fileSender.release(offer.key) } })
     }
 }

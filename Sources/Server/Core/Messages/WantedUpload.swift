@@ -18,11 +18,6 @@ struct WantedUpload {
     /// The longest first line of an album's body.
     private static let maxListBytes = 32 << 10
 
-    /// The lowest feature level that can send it.
-    var level: FeatureLevel {
-        replyTo == nil && original == nil ? single?.kind.level ?? .fourth : .fourth
-    }
-
     init(_ call: APICall) throws(Problem) {
         let request = call.exchange.request
         let word = request.queryItem("kind") ?? ""

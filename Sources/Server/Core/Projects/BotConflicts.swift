@@ -3,12 +3,12 @@ import Routing
 import Telegram
 import Wire
 
-/// Keeps two projects from sharing a bot. From level 4 on, `apply` also decides between concurrent
-/// requests, but only a node can read the bot ID in a token that was stored before that level.
+/// Keeps two projects from sharing a bot. `apply` also decides between concurrent requests, but
+/// only a node can read the bot ID in a token that was stored below level 4.
 extension ProjectHandlers {
-    /// Stores the bot ID of a new token, if the feature level allows it.
+    /// Stores the bot ID of a new token.
     func recordBotID(of token: String?, in settings: inout ProjectSettings) {
-        guard let token, node.level.has(.uniqueBots) else { return }
+        guard let token else { return }
         settings.botID = BotToken.botID(of: Text(token))
     }
 

@@ -85,7 +85,6 @@ struct IntakeHandlers: Handlers {
     private func record(
         _ url: Text, of project: Project, _ call: APICall, then: @escaping () -> Void
     ) {
-        guard node.level.has(.webhookFailover) else { return then() }
         let owner = frontDoor.view.owners(of: url, project: project.id).first
         let point = WebhookPoint(
             url: url, node: owner?.rawValue, gone: nil, by: call.caller.agent, isConfirmed: true)

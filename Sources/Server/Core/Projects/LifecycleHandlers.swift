@@ -53,7 +53,6 @@ struct LifecycleHandlers: Handlers {
 
     private func archive(_ target: Archivable, _ call: APICall) throws(Problem) {
         let body = call.exchange.request.body.isEmpty ? Body() : try call.body(Body.self)
-        guard node.level.has(.archiving) else { throw .needsLevel }
         if case .project(let id) = target, state.lifecycle(of: target) == .active,
             state.openCount(in: id) > 0, body.confirm != true
         {
@@ -66,7 +65,6 @@ struct LifecycleHandlers: Handlers {
     }
 
     private func delete(_ target: Archivable, _ call: APICall) throws(Problem) {
-        guard node.level.has(.archiving) else { throw .needsLevel }
         guard state.lifecycle(of: target) != nil else { throw .notFound }
         guard call.parameter("confirm") == "true" else {
             throw Self.needsConfirmation(
@@ -94,7 +92,7 @@ struct LifecycleHandlers: Handlers {
     ) {
         let command = Command.lifecycle(
             .setLifecycle(target, by: call.caller.agent, lifecycle, handOver: handOver))
-        let check = lifecycle == .active ? restorationCheck(target, call) : nil
+        let check = lifecycle == .active ? restorationCheck(target) : nil
         call.submit(command, unless: check, refused: ProjectHandlers.botProblem) { _ in
             guard lifecycle != .deleted else { return call.respondNothing() }
             switch target {
@@ -105,14 +103,10 @@ struct LifecycleHandlers: Handlers {
         }
     }
 
-    private func restorationCheck(_ target: Archivable, _ call: APICall) -> APICall.Precheck? {
+    private func restorationCheck(_ target: Archivable) -> APICall.Precheck? {
         switch target {
-        case .project(let id): return projects.botCheck(restoring: id)
-        case .link: return nil
-        case .agent(let id):
-            var change = AgentChange()
-            change.isActive = true
-            return call.tokenCheck(change, of: id)
+        case .project(let id): projects.botCheck(restoring: id)
+        case .link, .agent: nil
         }
     }
 

@@ -16,7 +16,6 @@ extension IntakeHandlers {
     func startPolling(_ call: APICall) throws(Problem) {
         let project = try call.activeProject()
         let isConfirmed = try call.body(Body.self).confirm ?? false
-        guard node.level.has(.longPolling) else { throw .needsLevel }
         guard secrets.botToken(of: project) != nil else { throw Problem.noBotToken }
         withWebhookInfo(of: project, call) { info in
             switch frontDoor.owner(of: info.url, project: project.id) {

@@ -1,5 +1,4 @@
 import APIModels
-import Bots
 import Crypto
 import HTTP
 import NodeRuntime
@@ -11,7 +10,6 @@ import Wire
 struct ProjectHandlers: Handlers {
     let context: APIContext
     let hours: HoursResolver
-    let intake: IntakeSupervisor
 
     func addRoutes(to routes: Routes) {
         routes.api(.get, "/projects", scope: .read) { call throws(Problem) in
@@ -53,10 +51,9 @@ struct ProjectHandlers: Handlers {
         if body.webhookSecret == nil {
             let secret = Text(Base64URL.string(SecureRandom.bytes(32)))
             settings.sealedSecret = secrets.seal(secret, for: .webhookSecret)
-            if node.level.has(.longPolling) { settings.intake = .polling }
+            settings.intake = .polling
         }
         try body.apply(to: &settings, secrets: secrets)
-        try state.checkFallbacks(in: settings.ratings.outboundTexts(notIn: .init()), of: nil)
         recordBotID(of: body.token, in: &settings)
         let command = Command.createProject(by: call.caller.agent, settings)
         let check = botCheck(settings, for: nil)
@@ -75,18 +72,11 @@ struct ProjectHandlers: Handlers {
         var settings = project.settings
         try refuseOtherBot(body.token, than: settings)
         try body.apply(to: &settings, secrets: secrets)
-        try state.checkFallbacks(
-            in: settings.ratings.outboundTexts(notIn: project.settings.ratings), of: project.id)
         recordBotID(of: body.token, in: &settings)
         let command = Command.updateProject(project.id, by: call.caller.agent, settings)
         let check = botCheck(settings, for: project)
         call.submit(command, unless: check, refused: Self.botProblem) { _ in
             if let project = state.project(project.id) { hours.resolve(project) }
-            // At level 3 the command itself starts the sync.
-            if !node.level.has(.replicatedWebhookSync), settings.needsSync(after: project.settings)
-            {
-                intake.requestSync(project.id)
-            }
             respondProject(project.id, call)
         }
     }

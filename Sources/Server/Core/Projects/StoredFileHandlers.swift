@@ -50,7 +50,6 @@ struct StoredFileHandlers: Handlers {
         _ = try call.managedOrBroadcastingProject()
         _ = try call.fileName
         if let problem = node.outOfRoom { throw problem }
-        guard node.level.has(.storedFiles) else { throw .needsLevel }
         guard byteCount > 0 else { throw .emptyUpload }
         guard byteCount <= StoredFile.Limits.fileBytes else { throw .tooLargeToStore }
         guard let share = fileSender.room.share(of: byteCount, for: call.caller.agent) else {

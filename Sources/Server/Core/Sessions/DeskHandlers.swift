@@ -40,7 +40,6 @@ struct DeskHandlers: Handlers {
             let old = state.deskBook(of: id)
             var book = old
             try call.body(API.DeskBody.self).apply(to: &book) { state.canUse($0, in: id) }
-            try state.checkFallbacks(in: book.outboundTexts(notIn: old), of: id)
             moderation.refuseWallets(inAutomatic: book.outboundTexts(notIn: old), of: id, call) {
                 call.submit(.setDeskBook(id, by: call.caller.agent, book)) { _ in
                     respondDesk(id, call)

@@ -60,13 +60,12 @@ struct SessionActionHandlers: Handlers {
         }
     }
 
-    /// The action with the condition that the field `seen` states. Without that field, and below
-    /// feature level 5, the action has no condition.
+    /// The action with the condition that the field `seen` states. Without that field, it has none.
     private func command(
         ifSeen field: String?, _ make: (Int64) -> SeenCommand
     ) throws(Problem) -> Command {
         guard let index = try Self.index(seen: field) else { return make(0).action }
-        return node.level.has(.seenCondition) ? .ifSeen(make(index)) : make(index).action
+        return .ifSeen(make(index))
     }
 
     /// The value of the field `seen`.

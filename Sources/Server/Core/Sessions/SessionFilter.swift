@@ -29,7 +29,6 @@ extension SessionListHandlers {
     func listFiltered(
         by filter: SessionFilter, in projects: [ProjectID], _ limit: Int, _ call: APICall
     ) throws(Problem) {
-        guard filter.since == nil || node.level.has(.sessionChangeTimes) else { throw .needsLevel }
         if let customer = filter.customer {
             let latest = projects.compactMap { state.latestSession(project: $0, user: customer) }
             try listEarlier(from: latest, filter, limit, call)

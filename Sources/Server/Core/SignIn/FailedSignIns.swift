@@ -68,7 +68,7 @@ final class FailedSignIns {
                 "failures": .count(Int(count)), "logins": .text(logins.string),
                 "addresses": .text(addresses.string),
             ])
-        guard !node.isRetired, node.level.has(.securityAudit) else { return }
+        guard !node.isRetired else { return }
         let line = SecurityCommand.recordFailures(
             node: services.configuration.node.rawValue, count: count, logins: logins,
             addresses: addresses)

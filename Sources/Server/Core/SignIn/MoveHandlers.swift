@@ -30,7 +30,6 @@ struct MoveHandlers: Handlers {
 
     private func giveTicket(_ call: APICall) throws(Problem) {
         try call.requireSignIn()
-        guard node.level.has(.consoleFailover) else { throw .needsLevel }
         guard let origin = call.exchange.request.header("Origin") else { throw .crossSite }
         // A ticket renews itself only while its page cannot return to the node with its cookie.
         let isGuest = context.presentedTicket(call.exchange.request) != nil

@@ -50,8 +50,6 @@ struct PasswordGate {
     private var buckets: [Key: Bucket] = [:]
     /// Attempts whose password is being checked; at most one per hashing thread.
     private var running: [Attempt] = []
-    /// Stands in for `Agent.networks` below level 3, for sign-ins at this node since its start.
-    var localNetworks: [AgentID: KnownNetworks] = [:]
 
     /// A gate of a cluster that allows this many failures a minute.
     init(perMinute: Int) { inAll = Double(perMinute) }

@@ -49,7 +49,6 @@ struct PasswordLinkHandlers: Handlers {
     /// Replaces the password with a hash that none matches, which also ends every earlier link.
     private func invite(_ call: APICall) throws(Problem) {
         guard call.caller.isAdmin else { throw .forbidden }
-        guard node.level.has(.invitations) else { throw .needsLevel }
         let id = try call.id(0, as: AgentID.self)
         guard let agent = state.agent(id) else { throw .notFound }
         guard id != call.caller.agent else {
@@ -69,7 +68,7 @@ struct PasswordLinkHandlers: Handlers {
         var change = AgentChange()
         change.passwordHash = Text(configuration.limits.scrypt.decoy(isProvisional: true))
         let command = Command.updateAgent(id, by: call.caller.agent, change)
-        call.submit(command, unless: call.tokenCheck(change, of: id)) { _ in
+        call.submit(command) { _ in
             guard let agent = state.agent(id) else { return call.respond(Problem.notFound) }
             // A retry must not give a token's holder the link that an administrator issued since.
             guard call.mayKnowLink(of: agent) else { return call.respond(Problem.forbidden) }
@@ -155,9 +154,7 @@ struct PasswordLinkHandlers: Handlers {
         let login = link.account?.login ?? PasswordLink.defaultLogin
         var command = Command.bootstrap(login: login, name: login, passwordHash: hash)
         if let id = link.account?.id {
-            guard let version = state.version(of: Setting(.agent, of: id)) else {
-                return refuse(exchange, .needsLevel)
-            }
+            let version = state.version(of: Setting(.agent, of: id)) ?? 0
             var change = AgentChange()
             change.passwordHash = hash
             command = .ifUnchanged(since: version, .updateAgent(id, by: id, change))

@@ -93,7 +93,6 @@ final class Passwords: ContextUser {
                 hint: "Wait a minute and try again.")
         }
         if let current { return verifyOwn(current, call) { _ in proceed() } }
-        guard node.level.has(.twoFactor) else { return proceed() }
         // The account may have enrolled at another node a moment ago.
         context.catchUp(call.exchange) { [self] () throws(Problem) in
             guard state.twoFactor(of: call.caller.agent) == nil, state.ssoSettings.provider == nil
@@ -116,9 +115,7 @@ final class Passwords: ContextUser {
             login: agent?.login ?? key, network: ClientNetwork(exchange.clientAddress))
         var requester = Requester.client(at: exchange.clientAddress)
         let hash = networkHash(of: attempt)
-        if let agent,
-            agent.networks.contains(hash) || gate.localNetworks[agent.id]?.contains(hash) == true
-        {
+        if let agent, agent.networks.contains(hash) {
             (attempt.isKnown, requester) = (true, .account(agent.id))
         }
         guard passesGate(attempt, exchange) else { return }

@@ -59,15 +59,13 @@ struct SignInHandlers: Handlers {
         guard state.agent(agent.id)?.passwordHash == agent.passwordHash else {
             return refuse(exchange, wrongPassword)
         }
-        let isReplicated = node.level.has(.signInDetails)
-        if !isReplicated { passwords.gate.localNetworks[agent.id, default: .init()].add(network) }
         let token = SecureRandom.bytes(32)
         var details = SignInDetails(
             network: network, client: exchange.signInClient, hasSecondFactor: hasSecondFactor)
-        details.isByLink = method == .link && node.level.has(.securityAudit)
+        details.isByLink = method == .link
         let command = Command.signIn(
             agent.id, tokenHash: SHA256.hash(token), idleMilliseconds: Self.signInIdle,
-            absoluteMilliseconds: Self.signInAbsolute, details: isReplicated ? details : nil)
+            absoluteMilliseconds: Self.signInAbsolute, details: details)
         node.submit(command) { answer in
             switch answer {
             // The password may also have changed just before the sign-in was applied.

@@ -33,7 +33,6 @@ struct SignInListHandlers: Handlers {
         routes.api(.delete, "/me/sign-ins/*", scope: .sessions, endOwnSignIn)
         routes.api(.delete, "/me/sign-ins", scope: .sessions) { call throws(Problem) in
             try call.requireSignIn()
-            guard node.level.has(.endingSignIns) else { throw .needsLevel }
             let command = SecurityCommand.endOtherSignIns(
                 call.caller.agent, tokenHash: Text(call.caller.tokenHash))
             call.signOut(call.caller.agent, with: .security(command))
@@ -67,12 +66,8 @@ struct SignInListHandlers: Handlers {
 
     private func endOwnSignIn(_ call: APICall) throws(Problem) {
         let signIn = try find(call.parts[0], in: try ownSignIns(call))
-        // Only the level 3 command is audited.
-        let command: Command =
-            node.level.has(.endingSignIns)
-            ? .security(.endSignIn(signIn.agent, tokenHash: Text(signIn.tokenHash)))
-            : .signOut(signIn.agent, tokenHash: signIn.tokenHash)
-        call.signOut(signIn.agent, with: command)
+        let command = SecurityCommand.endSignIn(signIn.agent, tokenHash: Text(signIn.tokenHash))
+        call.signOut(signIn.agent, with: .security(command))
     }
 }
 

@@ -57,7 +57,6 @@ struct TwoFactorHandlers: Handlers {
         routes.api(.delete, "/agents/*/two-factor", scope: .manage, resetTwoFactor)
         routes.api(.get, "/two-factor", scope: .read) { call throws(Problem) in
             guard call.caller.isAdmin else { throw .forbidden }
-            guard node.level.has(.twoFactor) else { throw .needsLevel }
             call.respond(policy)
         }
         routes.api(.put, "/two-factor", scope: .manage, setPolicy)
@@ -65,13 +64,8 @@ struct TwoFactorHandlers: Handlers {
 
     // MARK: The caller's own second factor
 
-    private func requireSignIn(_ call: APICall) throws(Problem) {
-        try call.requireSignIn()
-        guard node.level.has(.twoFactor) else { throw .needsLevel }
-    }
-
     private func showStatus(_ call: APICall) throws(Problem) {
-        try requireSignIn(call)
+        try call.requireSignIn()
         let factor = state.twoFactor(of: call.caller.agent)
         call.respond(
             Status(
@@ -81,7 +75,7 @@ struct TwoFactorHandlers: Handlers {
 
     /// Nothing is stored until `enrol` gets the secret back, with the password and a code.
     private func suggestSecret(_ call: APICall) throws(Problem) {
-        try requireSignIn(call)
+        try call.requireSignIn()
         guard let agent = state.agent(call.caller.agent) else { throw .notSignedIn }
         let secret = Base32.string(SecureRandom.bytes(TOTP.secretBytes))
         // A colon would end the issuer's name.
@@ -101,7 +95,7 @@ struct TwoFactorHandlers: Handlers {
     }
 
     private func enrol(_ call: APICall) throws(Problem) {
-        try requireSignIn(call)
+        try call.requireSignIn()
         let body = try call.body(Enrolment.self)
         guard let secret = Base32.decode(TypedCode.normalized(body.secret)),
             secret.count == TOTP.secretBytes
@@ -128,7 +122,7 @@ struct TwoFactorHandlers: Handlers {
     }
 
     private func disableTwoFactor(_ call: APICall) throws(Problem) {
-        try requireSignIn(call)
+        try call.requireSignIn()
         let body = try call.body(Confirmation.self)
         guard !state.isTwoFactorRequired else { throw .twoFactorRequired }
         let id = call.caller.agent
@@ -142,7 +136,7 @@ struct TwoFactorHandlers: Handlers {
     }
 
     private func replaceRecoveryCodes(_ call: APICall) throws(Problem) {
-        try requireSignIn(call)
+        try call.requireSignIn()
         let body = try call.body(Confirmation.self)
         confirm(body.password, code: body.code, call) { hasFactor in
             guard hasFactor else { return call.respond(Problem.notEnrolled) }
@@ -175,7 +169,6 @@ struct TwoFactorHandlers: Handlers {
     private func resetTwoFactor(_ call: APICall) throws(Problem) {
         try call.requireIndependentSignIn()
         guard call.caller.isAdmin else { throw .forbidden }
-        guard node.level.has(.twoFactor) else { throw .needsLevel }
         let id = try call.id(0, as: AgentID.self)
         guard id != call.caller.agent else {
             throw .invalid(
@@ -198,7 +191,6 @@ struct TwoFactorHandlers: Handlers {
 
     private func setPolicy(_ call: APICall) throws(Problem) {
         guard call.caller.isAdmin else { throw .forbidden }
-        guard node.level.has(.twoFactor) else { throw .needsLevel }
         let isRequired = try call.body(PolicyChange.self).required
         if !isRequired { try call.requireIndependentSignIn() }
         call.submit(

@@ -17,7 +17,7 @@ struct ChatConversion {
 
     /// Whether an update is a client's edit that would open their first session.
     func isEditedRequest(_ update: ChatUpdate) -> Bool {
-        guard state.level.has(.unseenEdits), !update.isOldEdit(at: now),
+        guard !update.isOldEdit(at: now),
             case .edit(let message)? = content(of: update, for: TelegramID(0), topicName: "")
         else { return false }
         return message.isCorrection && message.extras.addressing != .aside
@@ -43,8 +43,8 @@ struct ChatConversion {
                 messageID: written.messageID, kind: written.knownKind, text: written.text,
                 fileID: written.fileID)
             inbound.extras = MessageExtras(written, keptText: written.text)
-            var context = MessageContext(written, now: now, level: state.level) ?? MessageContext()
-            if isEdit, staff == nil, chat.kind == .business, state.level.has(.unseenEdits) {
+            var context = MessageContext(written, now: now) ?? MessageContext()
+            if isEdit, staff == nil, chat.kind == .business {
                 let seconds = min(max(written.date, 0), now.milliseconds / 1000)
                 context.originalAt = LogTime(milliseconds: seconds * 1000)
             }
@@ -65,11 +65,9 @@ struct ChatConversion {
             context.forwardedAuthor =
                 message.forwardedSender != 0
                 ? message.forwardedSender : written.contact?.userID ?? 0
-            if state.level.has(.quotedPersonErasure) {
-                context.forwardedSubject = message.forwardedSubject
-                context.repliedSubject = message.repliedSubject
-                context.repliedHiddenName = message.repliedHiddenName
-            }
+            context.forwardedSubject = message.forwardedSubject
+            context.repliedSubject = message.repliedSubject
+            context.repliedHiddenName = message.repliedHiddenName
             return content(inbound, context, in: message.chat, by: staff, isEdit: isEdit)
         case .reaction(let group, let member, let reaction):
             let inbound = InboundMessage(
@@ -128,16 +126,13 @@ struct ChatConversion {
     private func staff(_ sender: ChatParty, writing message: ChatMessage) -> Staff? {
         if sender.isBot { return Staff(.bot) }
         let person = TelegramID(isFromOwner(message) ? chat.telegramID : sender.id)
-        guard isFromOwner(message) || state.level.has(.telegramAnswerRule),
-            state.ownsApprovedAccount(person, in: chat.project)
-        else { return nil }
+        guard state.ownsApprovedAccount(person, in: chat.project) else { return nil }
         let agent = state.staffMember(person, in: chat.project)?.agent
         return Staff(isFromOwner(message) ? .owner : .colleague, agent: agent)
     }
 
     private func addressing(of message: ChatMessage, by staff: Staff?) -> MessageContext.Addressing
     {
-        guard state.level.has(.telegramAnswerRule) else { return .unchecked }
         // Another account's owner must not answer a session in which they are the customer.
         guard chat.kind == .group else { return staff?.role == .colleague ? .aside : .unchecked }
         guard staff == nil else { return message.isCommand ? .aside : .unchecked }

@@ -8,11 +8,11 @@ extension MessageContext {
     /// a date from the future or from over a week ago is wrong.
     private static let lateSeconds: ClosedRange<Int64> = 5...604_800
 
-    /// The context of a message that arrives at `now`; nil if there is nothing to keep.
-    init?(_ message: borrowing Message, now: LogTime, level: @autoclosure () -> FeatureLevel) {
+    /// The context of a message that arrives at `now`; nil if there is nothing to keep. The
+    /// file's key and the quoted text are kept only for what a person wrote.
+    init?(_ message: borrowing Message, now: LogTime, isByPerson: Bool = true) {
         let writtenAt = Self.lateTime(message.editDate ?? message.date, now: now)
-        let hasDetails =
-            (message.fileKey != 0 || !message.repliedText.isEmpty) && level().has(.quotedTexts)
+        let hasDetails = isByPerson && (message.fileKey != 0 || !message.repliedText.isEmpty)
         guard writtenAt != nil || message.topic != 0 || message.references != nil || hasDetails
         else { return nil }
         self.init()
@@ -30,17 +30,6 @@ extension MessageContext {
     static func lateTime(_ date: Int64, now: LogTime) -> LogTime? {
         guard date > 0, lateSeconds.contains(now.milliseconds / 1000 - date) else { return nil }
         return LogTime(milliseconds: date * 1000)
-    }
-
-    /// The origins and the quote as lines to append to the text, for levels that store no context.
-    var footnotes: Text {
-        var lines: [String] = []
-        if let forwardedFrom { lines.append("[Forwarded from \(forwardedFrom.words)]") }
-        if let repliedOrigin {
-            lines.append("[In reply to \(repliedOrigin.words.joined(repliedSummary))]")
-        }
-        if !quote.isEmpty { lines.append("[Quote: \(quote)]") }
-        return Text(lines.joined(separator: "\n"))
     }
 }
 

@@ -69,9 +69,7 @@ struct PendingChatUpdate {
         }
         guard let place = place(in: chat) else { return .ignore(isServed: true) }
         // A deletion can overtake its message, even a customer's first.
-        if !hasNotedDeletion, state.level.has(.earlyDeletions),
-            case .deletion(_, _, let ids) = content
-        {
+        if !hasNotedDeletion, case .deletion(_, _, let ids) = content {
             return .submit(.noteDeletion(chat.id, messageIDs: ids))
         }
         let conversion = ChatConversion(chat: chat, state: state, now: now)

@@ -18,38 +18,31 @@ enum UpdateCategory {
     case unsupported(kind: Text)
 
     /// Classifies an update whose JSON is `body`.
-    init(
-        _ update: borrowing Update, body: [UInt8], level: FeatureLevel,
-        usesConnectedChats: @autoclosure () -> Bool
-    ) {
+    init(_ update: borrowing Update, body: [UInt8], usesConnectedChats: @autoclosure () -> Bool) {
         // Each question to the boxed message would copy it.
         guard !update.isOrdinaryMessage else {
             self = .message
             return
         }
-        let link = level.has(.staffAccounts) ? AccountLinkStart(update).map(Self.accountLink) : nil
+        let link = AccountLinkStart(update).map(Self.accountLink)
         switch update.content {
         case .message(let message):
             self =
-                link ?? Self.testStart(message, level)
+                link ?? Self.testStart(message)
                 ?? (message.isSupported ? .message : .unsupported(kind: message.kind))
-        case .editedMessage(let message): self = link ?? Self.testStart(message, level) ?? .change
+        case .editedMessage(let message): self = link ?? Self.testStart(message) ?? .change
         case .reaction, .myChatMember: self = .change
         case .callbackQuery(let query):
-            let code = level.has(.botTests) ? BotTestCode(buttonData: query.data) : nil
+            let code = BotTestCode(buttonData: query.data)
             self = code.map { .botTest(.press($0, query)) } ?? .press(query)
         case .other(let kind):
-            let isRead = level.has(.connectedChats) && usesConnectedChats()
-            let content = isRead ? ChatUpdate(kind: kind, body: body) : nil
+            let content = usesConnectedChats() ? ChatUpdate(kind: kind, body: body) : nil
             self = content.map(Self.connectedChat) ?? .unsupported(kind: kind)
         }
     }
 
-    private static func testStart(_ message: Telegram.Message, _ level: FeatureLevel) -> Self? {
-        guard level.has(.botTests), let code = BotTestCode(startMessage: message.text) else {
-            return nil
-        }
-        return .botTest(.start(code, by: message.from))
+    private static func testStart(_ message: Telegram.Message) -> Self? {
+        BotTestCode(startMessage: message.text).map { .botTest(.start($0, by: message.from)) }
     }
 
     var followUp: FollowUp? {

@@ -16,7 +16,7 @@ struct UpdateConversion {
             guard case .callback(_, let data) = incoming.inbound.content,
                 ButtonPress(data: data) != nil
             else { return }
-            return incoming.inbound.presser = incoming.update.presser(at: node.level)
+            return incoming.inbound.presser = incoming.update.presser
         }
         let converted = inbound(message, in: incoming.project)
         if case .text = converted.start, state.isManageBotPress(converted, in: incoming.project) {
@@ -53,8 +53,7 @@ struct UpdateConversion {
         switch update.content {
         case .editedMessage(let message) where message.from.id > 0:
             .edit(inbound(message, in: project))
-        case .reaction(let reaction) where reaction.user > 0 && node.level.has(.reactions):
-            .edit(inbound(reaction))
+        case .reaction(let reaction) where reaction.user > 0: .edit(inbound(reaction))
         case .reaction: .unsupported(kind: "message_reaction")
         case .callbackQuery(let query) where query.from.id > 0:
             .callback(user: TelegramID(query.from.id), data: query.data)
@@ -73,8 +72,7 @@ struct UpdateConversion {
         var text = message.text
         // A token is for routing, not for reading, unless it is for another project's bot.
         if case .click(let link, _, _, _, _, let clicked, _) = start,
-            !node.level.has(.startTokenText)
-                || clicked.map({ $0 == project }) ?? state.link(link)?.leads(to: project) ?? false
+            clicked.map({ $0 == project }) ?? state.link(link)?.leads(to: project) ?? false
         {
             text = "/start"
         }
@@ -83,31 +81,18 @@ struct UpdateConversion {
             username: message.from.username, language: message.from.languageCode,
             messageID: message.messageID, kind: message.knownKind, text: text,
             fileID: message.fileID, start: start)
-        if node.level.has(.messageExtras) {
-            inbound.extras = MessageExtras(message, keptText: text)
-        }
-        if message.contact?.userID == message.from.id, node.level.has(.ownContact),
+        inbound.extras = MessageExtras(message, keptText: text)
+        if message.contact?.userID == message.from.id,
             case .contact(var person) = inbound.extras.enclosure
         {
             person.isOwn = true
             inbound.extras.enclosure = .contact(person)
         }
-        if let context = MessageContext(message, now: node.logTime, level: node.level) {
-            add(context, to: &inbound)
+        if let context = MessageContext(message, now: node.logTime) {
+            inbound.extras.context = context
         }
         if message.isFromBot { keepCustomer(of: &inbound, in: project) }
         return inbound
-    }
-
-    private func add(_ context: MessageContext, to inbound: inout InboundMessage) {
-        guard !node.level.has(.messageContext) else {
-            inbound.extras.context = context
-            return
-        }
-        let footnotes = context.footnotes
-        guard !footnotes.isEmpty else { return }
-        if !inbound.text.isEmpty { inbound.text.utf8.append(UInt8(ascii: "\n")) }
-        inbound.text.utf8 += footnotes.utf8
     }
 
     /// A message from the bot must not reset the customer's language, name or topic.
@@ -130,7 +115,7 @@ struct UpdateConversion {
             kind: HistoryItem.Edited.reactionKind, text: reaction.summary)
         var context = MessageContext()
         context.writtenAt = MessageContext.lateTime(reaction.date, now: node.logTime)
-        add(context, to: &inbound)
+        inbound.extras.context = context
         return inbound
     }
 }
@@ -145,10 +130,8 @@ extension Update {
     }
 
     /// Who pressed a button; nil for other updates.
-    func presser(at level: FeatureLevel) -> Presser? {
-        guard case .callbackQuery(let query) = content, query.from.id > 0,
-            level.has(.presserDetails)
-        else { return nil }
+    var presser: Presser? {
+        guard case .callbackQuery(let query) = content, query.from.id > 0 else { return nil }
         let user = query.from
         return .customer(name: user.name, username: user.username, language: user.languageCode)
     }

@@ -77,7 +77,7 @@ final class UpdatePipeline {
 
     private func classify(_ incoming: IncomingUpdate) {
         let category = UpdateCategory(
-            incoming.update, body: incoming.body, level: node.level,
+            incoming.update, body: incoming.body,
             usesConnectedChats: state.mayUseConnectedChats(incoming.project, at: node.clusterTime))
         incoming.followUp = category.followUp
         switch category {
@@ -141,7 +141,7 @@ final class UpdatePipeline {
         }
         let mayBeDiscarded = incoming.chatUpdate != nil && state.discards(incoming.inbound)
         guard editCheck.concerns(incoming.inbound) else { return commit(incoming, mayBeDiscarded) }
-        let isOld = node.level.has(.unseenEdits) && incoming.isOldEdit(at: node.logTime)
+        let isOld = incoming.isOldEdit(at: node.logTime)
         editCheck.examine(incoming.inbound, isOld: isOld) { [self] finding in
             switch finding {
             case .failed(let answer): return settle(incoming, answer)
@@ -229,9 +229,7 @@ final class UpdatePipeline {
     private func park(_ incoming: IncomingUpdate) {
         let why = "the customer's session is damaged on this node"
         if incoming.source.isParked { return respond(incoming, .postponed(why)) }
-        guard let chat = incoming.chat, node.level.has(.damagedSessionRecovery) else {
-            return respond(incoming, .refused(why))
-        }
+        guard let chat = incoming.chat else { return respond(incoming, .refused(why)) }
         let parked = ParkedUpdate(chat, updateID: incoming.update.id, body: incoming.body)
         node.submit(.parking(.park(parked))) { [self] answer in
             switch answer {

@@ -94,7 +94,7 @@ struct UpdateResponder {
         -> Text?
     {
         guard let press = ButtonPress(data: query.data) else { return nil }
-        guard result == .outdated, node.level.has(.featureButtons) else {
+        guard result == .outdated else {
             // A broadcast's button may send the customer nothing else until an agent answers.
             return press.feature == .broadcast ? "✓" : nil
         }

@@ -33,7 +33,6 @@ struct BotTestHandlers: Handlers {
     private func startTest(_ call: APICall) throws(Problem) {
         let project = try call.activeProject()
         _ = try call.body(Body.self)
-        guard node.level.has(.botTests) else { throw .needsLevel }
         guard secrets.botToken(of: project) != nil else { throw Problem.noBotToken }
         try call.hold(quota)
         // This node may not know yet of a change of the token or the webhook.

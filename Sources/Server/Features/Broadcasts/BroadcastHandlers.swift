@@ -86,7 +86,6 @@ struct BroadcastHandlers: Handlers {
         } completion: { given throws(Problem) in
             let content = try resolvingAudience(of: given, in: project)
             try checkFileAndSteps(of: content, in: project)
-            try state.checkFallbacks(in: content.outboundTexts, of: project)
             moderate(content, in: project, call) {
                 call.submit(
                     .broadcast(.save(old?.id, in: project, by: call.caller.agent, content)),
@@ -289,6 +288,6 @@ extension Problem {
         "segmentId", .reference, "must be the ID of a segment of this project.")
     fileprivate static let noLists = Problem(
         409, "wrong_state", "No lists of recipients",
-        detail: "This broadcast has not begun, began below feature level 5, or has lost its lists "
+        detail: "This broadcast has not begun, began before release 0.4.0, or has lost its lists "
             + "to newer broadcasts.", hint: "Check the broadcast's hasLists first.")
 }

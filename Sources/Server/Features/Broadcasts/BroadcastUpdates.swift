@@ -11,7 +11,7 @@ struct BroadcastUpdates: UpdateFeature {
             case .message(let message) = incoming.inbound.content
         else { return }
         if message.extras.replyTo != 0, let data = original.repliedButton,
-            ButtonPress(data: data)?.feature == .subscription, node.level.has(.broadcastReplies)
+            ButtonPress(data: data)?.feature == .subscription
         {
             incoming.inbound.repliedButton = data
         }

@@ -24,7 +24,6 @@ struct SubscriptionHandlers: Handlers {
         guard let isUnsubscribed = try call.body(API.SubscriptionBody.self).isUnsubscribed else {
             throw .invalidField("isUnsubscribed", .required, "is missing.")
         }
-        guard node.level.has(.unsubscribing) else { throw .needsLevel }
         guard !chat.user.isOfConnectedChat else {
             throw .invalid(
                 "Business chats and groups get no broadcasts, so they have no subscription.",

@@ -75,7 +75,6 @@ struct MenuHandlers: Handlers {
             if let problem = problems.first(where: \.isBlocking) {
                 throw .menuIncomplete(problem, of: draft)
             }
-            try state.checkFallbacks(in: draft.outboundTexts, of: project)
         }
         moderation.refuseWallets(
             inAutomatic: state.menu(of: project).draft?.outboundTexts ?? [],

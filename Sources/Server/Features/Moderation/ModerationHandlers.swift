@@ -17,9 +17,7 @@ struct ModerationHandlers: Handlers {
         let id = try call.managedProject().id
         let body = try call.body(API.ModerationBody.self)
         let (rules, agent) = (try body.checked(), call.caller.agent)
-        var wallets = try body.wallets?.checked()
-        // Below level 4 the wallet rule is always off, so turning it off needs no newer command.
-        if wallets == WalletRule(), !node.level.has(.walletRule) { wallets = nil }
+        let wallets = try body.wallets?.checked()
         call.submit(.moderation(.set(id, by: agent, rules, wallets))) { _ in
             respondModeration(id, call)
         }

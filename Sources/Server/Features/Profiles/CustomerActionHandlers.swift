@@ -33,7 +33,6 @@ struct CustomerActionHandlers: Handlers {
 
     private func start(_ call: APICall) throws(Problem) {
         let project = try call.managedProject().id
-        guard node.level.has(.customerActions) else { throw .needsLevel }
         // A misspelled condition that was ignored would select too many customers.
         let (body, unknown) = try JSON.decodeTracking(
             API.CustomerActionBody.self, from: call.exchange.request.body)

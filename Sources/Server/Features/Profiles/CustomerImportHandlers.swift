@@ -38,9 +38,7 @@ struct CustomerImportHandlers: Handlers {
     private func importFile(_ call: APICall) throws(Problem) {
         let project = try call.activeProject().id
         guard call.exchange.request.body.count <= CustomerFile.maxBytes else { throw Self.tooLarge }
-        guard node.level.has(.customerImport) else { throw .needsLevel }
         var options = try call.importOptions
-        options.storesActivity = node.level.has(.importedActivity)
         if let found = state.project(project), found.settings.dedicatedAgents {
             let members = found.members.map(\.agent).filter {
                 state.refusal(of: .agent($0), in: project) == nil

@@ -195,7 +195,7 @@ final class CustomerImportRun: ContextUser {
         guard !rows.isEmpty else { return proceed() }
         for row in rows {
             var customer = row.customer
-            if node.level.has(.importErasureCheck) { customer.checkedIndex = checkedErasures }
+            customer.checkedIndex = checkedErasures
             let command = ProfileCommand.importCustomer(project, by: call.caller.agent, customer)
             node.submit(.profile(command)) { [self] answer in
                 switch answer {

@@ -119,7 +119,9 @@ final class BotAPIHandler: ContextUser {
             response.headers.append("Allow", "GET, POST")
             return refuse(response)
         }
-        guard node.isVoter else { return refuse(.botUnavailable("this node is still joining")) }
+        guard node.isServing else {
+            return refuse(.botUnavailable("this node is still catching up"))
+        }
         let admit = { (bot: ProgramBot) in
             if bot.isEnabled { proceed(bot, path) } else { refuse(.programIsOff) }
         }
@@ -239,7 +241,7 @@ final class BotAPIHandler: ContextUser {
         } completion: { [self] response in
             let (project, messages) = (bot.project, BotMessage.all(by: method, arguments, response))
             // A record marks its message as known to the program, so a hidden one must get none.
-            let mayBeHidden = method.keepsContent && node.level.has(.unsharedMessages)
+            let mayBeHidden = method.keepsContent
             for (user, message) in messages where !mayBeHidden {
                 history.record(message, in: Chat(project: project, user: user))
             }

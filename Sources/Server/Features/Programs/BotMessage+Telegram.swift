@@ -58,10 +58,8 @@ extension BotMessage {
         self.init(action, messageID: message.messageID, kind: message.knownKind, text: message.text)
         fileID = message.fileID
         extras = MessageExtras(message, keptText: message.text)
-        // At time 0 no date counts as late: the message was sent just now. The fields of level 6
-        // are only for what people write.
-        extras.context = MessageContext(
-            message, now: LogTime(milliseconds: 0), level: Behaviour.quotedTexts.levelBefore)
+        // At time 0 no date counts as late: the message was sent just now.
+        extras.context = MessageContext(message, now: LogTime(milliseconds: 0), isByPerson: false)
     }
 
     /// Sets the buttons from a `reply_markup`.

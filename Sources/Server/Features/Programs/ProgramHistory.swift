@@ -44,8 +44,6 @@ final class ProgramHistory {
     }
 
     func record(_ message: BotMessage, in chat: Chat) {
-        // Below level 5, nothing could put the edits that different nodes have held in order.
-        guard node.level.has(.streamedAnswers) else { return enqueue(message, in: chat) }
         var message = message
         if message.action == .edited { message.editedAt = node.clusterTime }
         enqueue(streams.take(message, in: chat, now: loop.now))

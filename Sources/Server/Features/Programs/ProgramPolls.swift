@@ -272,7 +272,7 @@ final class ProgramPolls {
         var report = PollReport()
         let known = progress[project, default: Progress()]
         (report.confirmed, report.taken) = (known.confirmed, known.taken)
-        if node.level.has(.skippedProgramUpdates) { report.skipped = known.skipped }
+        report.skipped = known.skipped
         return report
     }
 

@@ -23,8 +23,7 @@ extension BotAPIHandler {
                 : state.disclosed(whole, toProgramOf: project)
         }
         // A body that is not JSON is a proxy's error page.
-        guard node.level.has(.unsharedMessages),
-            method.keepsContent || RoutingState.mayCopyMessage(response.body),
+        guard method.keepsContent || RoutingState.mayCopyMessage(response.body),
             let whole = try? JSONValue.parse(response.body, depthLimit: Self.maxResultDepth),
             visible(whole) != whole
         else { return respond(response) }

@@ -29,9 +29,9 @@ struct ProgramUpdates: UpdateFeature {
         }
         // A program's buttons stay in the chats after it is turned off.
         guard case .callback(_, let data) = incoming.inbound.content else { return }
-        if data == BotButton.agent, node.level.has(.agentButtonWithoutProgram) {
+        if data == BotButton.agent {
             incoming.command = command
-        } else if !BotButton.isReserved(data), node.level.has(.pressesOutsidePrivateChats),
+        } else if !BotButton.isReserved(data),
             let raw = RawUpdate(incoming.body), isOutsidePrivateChat(raw)
         {
             incoming.setContent(.unsupported(kind: raw.kind))
@@ -59,7 +59,7 @@ struct ProgramUpdates: UpdateFeature {
         if case .callback = inbound.content, let raw, isOutsidePrivateChat(raw) {
             inbound.content = .unsupported(kind: raw.kind)
         } else {
-            inbound.presser = incoming.update.presser(at: node.level)
+            inbound.presser = incoming.update.presser
         }
         let asks = state.handoverCause(of: inbound)
         return .program(.update(inbound, asks: asks, update))
@@ -67,8 +67,7 @@ struct ProgramUpdates: UpdateFeature {
 
     /// Whether a button was pressed on an inline message, in a group or in a Business chat.
     private func isOutsidePrivateChat(_ press: RawUpdate) -> Bool {
-        if press.isInBusinessChat, node.level.has(.connectedChats) { return true }
-        return press.isInline || (press.chat ?? 0) < 0
+        press.isInBusinessChat || press.isInline || (press.chat ?? 0) < 0
     }
 
     /// Nil for a press of one of Roundhouse's buttons.

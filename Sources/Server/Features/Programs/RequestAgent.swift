@@ -79,7 +79,6 @@ extension BotAPIHandler {
             case .invalid("language"): "language must be a language tag, such as en or pt-br"
             case .invalid("note"): "note can have at most \(PrivateNote.maxBytes) bytes"
             case .invalid("headStart"): "head_start must be 0 to \(HeadStart.maxSeconds) seconds"
-            case .needsLevel: "head_start needs feature level 7"
             case .notFound: "chat not found"
             case .forbidden: "the project has blocked this customer"
             case .wrongState: "the customer has blocked the bot"

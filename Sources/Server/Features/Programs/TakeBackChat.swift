@@ -30,9 +30,6 @@ extension BotAPIHandler {
     private func takeBack(_ chat: Chat, attempts: Int, respond: @escaping (HTTPResponse) -> Void) {
         func refuse(_ reason: String) { respond(.botError(400, "Bad Request: \(reason)")) }
         guard state.hasProgram(chat.project) else { return respond(.programIsOff) }
-        guard node.level.has(.takeBackChat) else {
-            return refuse("takeBackChat needs feature level \(Behaviour.takeBackChat.level)")
-        }
         guard let id = state.latestSession(project: chat.project, user: chat.user) else {
             return refuse("chat not found")
         }

@@ -52,7 +52,6 @@ struct PushHandlers: Handlers {
 
     private func register(_ call: APICall) throws(Problem) {
         try call.requireSignIn()
-        guard node.level.has(.pushNotifications) else { throw .needsLevel }
         let body = try call.body(API.PushDeviceBody.self)
         let subscription = try body.subscription()
         try context.checkIsPublic(

@@ -48,7 +48,6 @@ struct ConversionHandlers: Handlers {
         let outcomes = call.dryRun == nil ? state.outcomeTypes(of: project).types.map(\.key) : nil
         let (settings, secret, template) = try call.body(API.DestinationBody.self)
             .checked(over: old, outcomes: outcomes)
-        if let template, node.level < template.level { throw .needsLevel }
         if let template { try context.checkIsPublic(template.url, for: "Postbacks cannot go") }
         let sealed = secret.map { secrets.seal($0, for: .conversionSecret) } ?? []
         let command: ConversionCommand =

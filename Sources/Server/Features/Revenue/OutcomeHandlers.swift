@@ -87,11 +87,7 @@ struct OutcomeHandlers: Handlers {
         guard state.mayCorrect(outcome, in: session.project, agent) else {
             throw state.canSee(agent, id) ? .forbidden : .notFound
         }
-        var change = try call.body(API.OutcomeChangeBody.self).change(of: outcome)
-        // A caller that sends back the outcome as it has read it needs no higher feature level.
-        if !state.level.has(.datedOutcomes), change.happenedAt == outcome.at {
-            change.happenedAt = nil
-        }
+        let change = try call.body(API.OutcomeChangeBody.self).change(of: outcome)
         submit(.correct(outcome.id, in: id, by: agent, change), call, status: 200) { _ in [id] }
     }
 

@@ -8,7 +8,7 @@ struct PaymentUpdates: UpdateFeature {
 
     func extend(_ incoming: IncomingUpdate) {
         guard case .message(let message) = incoming.update.content, let facts = message.payment,
-            message.from.id > 0, node.level.has(.telegramPayments)
+            message.from.id > 0
         else { return }
         // An amount that cannot be represented is still in the message's text.
         let amount = Currency(facts.currency).flatMap { try? Money(decimal: facts.amount, $0) }

@@ -119,7 +119,6 @@ struct SpendHandlers: Handlers {
         let project = try call.managedProject().id
         let file = call.exchange.request.body
         guard file.count <= SpendImport.maxBytes else { throw Self.tooLarge }
-        guard node.level.has(.adSpend) else { throw .needsLevel }
         let options = try importOptions(call, of: project)
         let isPreview = try call.number("preview", default: 0, in: 0...1) == 1
         try call.hold(quotas.reports)
@@ -163,8 +162,6 @@ struct SpendHandlers: Handlers {
         options.remembered = state.campaignLinks(of: project)
         options.stored = state.adSpend(of: project)
         let chosen = try call.object("campaignLinks", of: "strings", \.string)
-        options.listsCampaigns = node.level.has(.campaignLinks)
-        guard chosen.isEmpty || options.listsCampaigns else { throw .needsLevel }
         guard chosen.count <= CampaignLink.maxChanges else {
             throw .invalidParameter(
                 "campaignLinks", .count, "can have at most \(CampaignLink.maxChanges) campaigns.")

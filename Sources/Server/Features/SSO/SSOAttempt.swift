@@ -103,8 +103,6 @@ extension SSOAttempt {
         }
         (seed, binding) = (try reader.blob(), try reader.blob())
         (origin, returnTo) = (try reader.take(), try reader.take())
-        // An attempt that a node of 0.4.0 began ends here.
-        guard reader.remaining > 0 else { return }
         (startedAt, needsConfirmation) = (try reader.take(), try reader.take())
     }
 }

@@ -42,7 +42,6 @@ struct SSOSettingsHandlers: Handlers {
 
     private func requireAdministrator(_ call: APICall) throws(Problem) {
         guard call.caller.isAdmin else { throw .forbidden }
-        guard node.level.has(.companySignIn) else { throw .needsLevel }
     }
 
     /// Whoever chooses the provider could avoid the two-factor requirement, which a token may not.

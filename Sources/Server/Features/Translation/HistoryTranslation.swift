@@ -226,9 +226,7 @@ final class HistoryTranslation: ContextUser {
 
     /// Brings the session's language up to date. If that is not stored, the next request does it.
     private func storeLanguage() {
-        guard !node.isRetired, node.level.has(.replyLanguages), let session = keptSession else {
-            return respond()
-        }
+        guard !node.isRetired, let session = keptSession else { return respond() }
         LanguageDetection.run(for: session, call) { [self] language in
             // A request that has stored a later translation decides with more evidence.
             guard let language, let now = keptSession, language != now.replyLanguage?.detected,

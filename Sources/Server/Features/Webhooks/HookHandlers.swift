@@ -144,7 +144,6 @@ struct HookHandlers: Handlers {
 
     private func listAttempts(_ call: APICall) throws(Problem) {
         let id = try managedHook(call).id
-        guard node.level.has(.deliveryHistory) else { throw .needsLevel }
         call.respond(items: Array(state.history(ofHook: id).attempts.reversed()), next: nil) {
             API.AttemptView(
                 $0, endpoint: id.rawValue, event: HookDelivery.Kind(rawValue: $0.kind)?.word ?? "")
@@ -182,7 +181,7 @@ extension API {
         @Null var lastDelivered: String?
         @Null var lastFailed: String?
         @Null var lastError: String?
-        /// What `If-Match` takes; nil before feature level 2.
+        /// What `If-Match` takes.
         var etag: String?
         /// Signs what is posted: in the answer that made it and never again.
         var secret: String?

@@ -107,7 +107,7 @@ function pageContents(name) {
     const { projects, sso } = state.me;
     const conditional = {
         account: [usesPassword() && ['signin.password', 'twoFactor.title'],
-            sso && 'account.company', state.me.maxCannedReplies && 'account.cannedReplies',
+            sso && 'account.company', 'account.cannedReplies',
             projects.some((each) => each.hasChats) && 'telegramAccount.title'],
         sso: sso && ['ssoSetup.name', 'ssoSetup.passwords.allow', 'ssoSetup.rules'],
     };

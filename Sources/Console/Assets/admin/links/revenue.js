@@ -119,7 +119,6 @@ function bars({ currencies }, rows) {
 
 /** The steps that extend a funnel, as [name, number of customers]: leads, then sales. */
 export function outcomeSteps(outcomes, starts) {
-    // A node of release 0.3.0 does not count customers.
     if (!outcomes?.funnel) return [];
     const customers = ({ key }) => {
         const step = outcomes.funnel.find(({ type }) => type === key);

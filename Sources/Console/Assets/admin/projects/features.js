@@ -67,7 +67,7 @@ function featureRow(feature, id, change) {
         const project = projectOf(id);
         const [isListed, why] = [listsFeature(project, feature), reasonToStay(project, feature)];
         if (!saving) {
-            set(input, { checked: isListed, disabled: Boolean(why) || !project.visibleFeatures });
+            set(input, { checked: isListed, disabled: Boolean(why) });
         }
         setText(reason, why);
         const isAllowed = !permission || state.me.agent.isAdmin || may(id, 'broadcast');
@@ -85,16 +85,14 @@ export function featuresTab({ project: { id }, signal }) {
             .catch((problem) => alertOf(problem, t('features.notSaved')));
         return saves;
     }));
-    const upgrading = h('p.confirm', t('features.upgrading'));
 
     function draw() {
         if (!state.me) return;
-        upgrading.hidden = Boolean(projectOf(id).visibleFeatures);
         for (const row of rows) row.draw();
     }
 
     signal.addEventListener('abort', watch(draw));
     draw();
-    return section(t('projects.tab.features'), t('features.intro'), upgrading,
+    return section(t('projects.tab.features'), t('features.intro'),
         rows.map(({ node }) => node));
 }

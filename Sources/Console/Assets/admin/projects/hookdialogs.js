@@ -18,7 +18,6 @@ const EVENTS = [
     'bot.handover', 'bot.resumed', 'bot.completed',
     'rating.received', 'rating.poor', 'outcome.recorded', 'outcome.corrected',
 ];
-/** A new webhook starts with the events that every feature level has. */
 const DEFAULT_EVENTS = ['session.assigned', 'session.completed', 'link.clicked'];
 
 function showSecret({ secret }) {

@@ -54,7 +54,6 @@ function attemptRow(attempt, isNewest, { eventName, explainsStatus }, resend) {
  * than its HTTP status.
  */
 export async function showHistory({ path, text, gone, ...wording }, onClose) {
-    const refusals = { needs_level: t('deliveries.needsLevel'), not_found: gone };
     const body = h('div');
     let shown = null;
 
@@ -70,9 +69,9 @@ export async function showHistory({ path, text, gone, ...wording }, onClose) {
         try {
             ({ items } = (await get(path)).data);
         } catch (problem) {
-            if (!Object.hasOwn(refusals, problem.code)) throw problem;
+            if (problem.code !== 'not_found') throw problem;
             shown = null;
-            return body.replaceChildren(h('p', refusals[problem.code]));
+            return body.replaceChildren(h('p', gone));
         }
         if (JSON.stringify(items) === shown) return;
         shown = JSON.stringify(items);

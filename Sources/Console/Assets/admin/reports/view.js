@@ -140,7 +140,6 @@ function partsSoFar(current, previous, unit) {
  * { gap, note }: the reason if it cannot, and a paragraph for the top of the page.
  */
 export function comparison(current, now, before, agentGaps = []) {
-    // A node of release 0.2.0 reports no gaps.
     const [own, earlier] = [now.gaps ?? [], before.gaps ?? []];
     const passed = Date.now() - Date.parse(current.from);
     // Less than a quarter of an hour is within a percent of a day.

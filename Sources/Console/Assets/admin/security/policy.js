@@ -27,7 +27,7 @@ async function reset(agent, done) {
 export const twoFactorActions = (agent) => (
     agent.hasTwoFactor ? [[t('twoFactor.reset.action'), reset]] : []);
 
-/** The card with the switch that requires two-factor sign-in. Hidden below feature level 3. */
+/** The card with the switch that requires two-factor sign-in. */
 export function policyCard() {
     const body = h('div');
     const node = card(t('twoFactor.title'), body);
@@ -64,7 +64,6 @@ export function policyCard() {
                     ? h('a', { href: '#/admin/account' }, t('twoFactor.policy.first'))
                     : h('span.hint', t('twoFactor.policy.passwordsOnly')))));
         } catch (problem) {
-            if (problem.code === 'needs_level') return;
             body.replaceChildren(trouble(problem, load));
         }
         node.hidden = false;

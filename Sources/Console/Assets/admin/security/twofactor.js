@@ -88,8 +88,7 @@ export function twoFactorCard(onLoad, onChange) {
             body.replaceChildren(...content(data));
             onLoad(data.enabled);
         } catch (problem) {
-            body.replaceChildren(problem.code === 'needs_level'
-                ? h('p.security-status', t('twoFactor.needsLevel')) : trouble(problem, load));
+            body.replaceChildren(trouble(problem, load));
         }
     }
 

@@ -77,16 +77,11 @@ function tokenForm() {
     async function create(said) {
         const settings = {
             name: name.value.trim(), botUsername: bot.username, token: token.value,
-            firstReplySeconds: FIRST_REPLY_SECONDS,
+            firstReplySeconds: FIRST_REPLY_SECONDS, reassignWhenAway: true,
         };
         let project;
         try {
-            project = (await post('/projects', { ...settings, reassignWhenAway: true })
-                // During an upgrade, the cluster may not know that setting yet.
-                .catch((problem) => {
-                    if (problem.code !== 'needs_level') throw problem;
-                    return post('/projects', settings);
-                })).data;
+            project = (await post('/projects', settings)).data;
         } catch (problem) {
             await readMe();
             if (sayTaken(bot, said)) return;

@@ -49,7 +49,7 @@ async function unlink(agent, done) {
 export const companyActions = (agent) => (
     agent.sso || agent.formerSso ? [[t('agents.sso.unlink'), unlink]] : []);
 
-/** The card that leads to the set-up. Hidden below feature level 5. */
+/** The card that leads to the set-up. */
 export function companyCard() {
     const body = h('div');
     const node = card(t('nav.page.sso'), body);
@@ -65,7 +65,6 @@ export function companyCard() {
                 h('a', { href: '#/admin/sso' },
                     provider ? t('agents.sso.manage') : t('agents.sso.setUp'))));
         } catch (problem) {
-            if (problem.code === 'needs_level') return;
             body.replaceChildren(trouble(problem, load));
         }
         node.hidden = false;

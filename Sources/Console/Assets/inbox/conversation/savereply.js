@@ -5,7 +5,7 @@ import { t } from '../../lib/i18n.js';
 import { queued } from '../../lib/modules.js';
 import { alertNotLoaded } from '../../lib/notice.js';
 import { openWhenLoaded } from '../../state/focus.js';
-import { isMe, session, state } from '../../state/store.js';
+import { isMe, session } from '../../state/store.js';
 
 /** A letter of a script that puts spaces between words. */
 const LETTER = String.raw`(?![\p{sc=Han}\p{sc=Hira}\p{sc=Kana}])[\p{L}\p{N}]`;
@@ -54,9 +54,7 @@ function withAddresses({ text = '', entities = [], original }, adapt) {
  * @type {(item: API.HistoryItem, shown: API.HistoryItem, id: string) => HTMLElement | null}
  */
 export function saveReplyButton(item, shown, id) {
-    if (!state.me.maxCannedReplies || item.from !== 'agent' || !isMe(item.agent) || !shown.text) {
-        return null;
-    }
+    if (item.from !== 'agent' || !isMe(item.agent) || !shown.text) return null;
     const text = () => withAddresses(shown, (part) => withPlaceholder(part, session(id)));
     const save = () => openWhenLoaded(queued(() => import('../../lib/personalreply.js')),
         ({ editPersonalReply }) => editPersonalReply({ text: text() }, { subject: id }),

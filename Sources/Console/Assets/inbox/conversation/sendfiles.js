@@ -40,8 +40,8 @@ async function download({ url, name, type }) {
 }
 
 /** The entries at the start of a list that go in one request. */
-function nextBatch([first, ...others], canGroup) {
-    const isGrouped = ({ kind }) => canGroup && (kind === 'photo' || kind === 'video');
+function nextBatch([first, ...others]) {
+    const isGrouped = ({ kind }) => kind === 'photo' || kind === 'video';
     const batch = [first];
     let bytes = first.file.size;
     for (const each of others.slice(0, ALBUM_FILES - 1)) {
@@ -62,23 +62,13 @@ export async function sendAll(work, words, confirmed) {
     const chosen = keysOf(work.state.files);
     const left = () => work.state.files.filter((each) => chosen.includes(each.key));
     let isCaptionSent = false;
-    let canGroup = true;
     while (left().length) {
-        const batch = nextBatch(left(), canGroup);
+        const batch = nextBatch(left());
         const next = isCaptionSent ? { signal: words.signal } : words;
         const problem = await sendBatch(work, batch, next, confirmed);
-        const isNew = batch.length > 1 || batch[0].kind === 'video';
-        if (problem?.code === 'needs_level' && isNew) {
-            // Below feature level 4, files go one by one, and videos as documents.
-            canGroup = false;
-            const videos = left().filter((each) => each.kind === 'video');
-            work.apply(updateFiles, keysOf(videos), { kind: 'document' });
-        } else if (problem) {
-            return { problem, isCaptionSent };
-        } else {
-            isCaptionSent = true;
-            work.apply(removeFiles, keysOf(batch));
-        }
+        if (problem) return { problem, isCaptionSent };
+        isCaptionSent = true;
+        work.apply(removeFiles, keysOf(batch));
     }
     return { problem: null, isCaptionSent };
 }

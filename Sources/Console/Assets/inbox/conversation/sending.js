@@ -99,9 +99,7 @@ export const revise = (id, path, body) => new Promise((resolve) => {
 export async function discard(work, pending) {
     // A waiting reply can leave between the press and the release of its button.
     if (pending.state === 'waiting' && !work.state.replies.includes(pending)) return false;
-    const outcome = pending.isInDoubt ? await cancel(work, pending) : 'cancelled';
-    const isGivenUp = outcome === 'cancelled' || (outcome === 'unsupported' && await ask(
-        t('delivery.mayArrive.title'), t('delivery.mayArrive.text'), t('delivery.mayArrive.verb')));
+    const isGivenUp = !pending.isInDoubt || await cancel(work, pending);
     if (isGivenUp) work.apply(discardReply, pending.key);
     return isGivenUp;
 }
@@ -143,21 +141,20 @@ export async function sendAgain(work, pending) {
     }
 }
 
-/** Cancels a reply that a node may still hold: 'cancelled', 'sent', 'unsupported' or 'failed'. */
+/** Cancels a reply that a node may still hold. Resolves to whether it was cancelled. */
 async function cancel(work, pending) {
     const [name, alert] = [customerName(work.id), alertsAbout(work.id)];
     work.apply(updateReply, pending.key, { isCancelling: true });
     try {
         const outcome = await cancelRequest(pending.key);
-        if (!outcome) return 'unsupported';
-        if (outcome.isCancelled) return 'cancelled';
+        if (outcome.isCancelled) return true;
         work.apply(removeReply, pending.key);
         loadTalk(work.id);
         warn(about(name, t('delivery.alreadySent.title')), t('delivery.alreadySent.text'), work.id);
-        return 'sent';
+        return false;
     } catch (problem) {
         alert(problem, t('delivery.notCancelled'));
-        return 'failed';
+        return false;
     } finally {
         work.apply(updateReply, pending.key, { isCancelling: false });
     }

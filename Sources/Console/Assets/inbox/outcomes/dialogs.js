@@ -181,10 +181,6 @@ function outcomeForm(session, types, stored, { isNew = false, listed } = {}) {
             if (isRefund()) reject(said, 'refundId', t('sales.error.refundTaken'));
             else if (isNew) reject(said, name, t('sales.error.taken'));
             else said.textContent = t('sales.error.taken');
-        } else if (code === 'needs_level' && happenedAt.value !== storedTime) {
-            reject(said, 'happenedAt', t('sales.error.timeLevel'));
-        } else if (code === 'needs_level' && isRefund() && refundId.value.trim()) {
-            reject(said, 'refundId', t('sales.error.refundLevel'));
         } else if (special && controls[name]) reject(said, name, special());
         else if (controls[name]) reject(said, name);
         else if (name === 'type') said.textContent = t('sales.error.type');

@@ -3,7 +3,6 @@
 import { get, put } from '../../lib/api.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { isAmong, languageCode, readLanguages } from '../../lib/languages.js';
-import { choice, store } from '../../lib/theme.js';
 import { alertsAbout } from '../../state/alerts.js';
 import {
     absorbSession, changed, itemsOf, session, state, translates,
@@ -14,8 +13,6 @@ await loadTexts('translation');
 
 /** The choice that turns translation off in a session. An empty choice follows the customer. */
 export const OFF = 'off';
-/** The number of sessions whose choice the browser remembers. */
-const REMEMBERED = 200;
 /** The milliseconds before a failed request for the customer's language is repeated. */
 const RETRY_PAUSE = 5_000;
 
@@ -24,20 +21,9 @@ const saving = new Map();
 /** For conversations whose session stores no language: { evidence, language, isKnown }. */
 const requested = new WeakMap();
 
-// Below feature level 5, a session cannot store a choice, so the browser does.
-const entries = () => choice('replyLanguages').split(' ').filter(Boolean);
-const prefixOf = (id) => `${state.me.agent.id}:${id}:`;
-const remembered = (id) => entries().find((each) => each.startsWith(prefixOf(id)))?.split(':')[2];
-
-function remember(id, value) {
-    const others = entries().filter((each) => !each.startsWith(prefixOf(id)));
-    const all = value ? [...others, prefixOf(id) + value] : others;
-    store({ replyLanguages: all.slice(-REMEMBERED).join(' ') });
-}
-
 /** An agent's choice for a session: a language, `OFF` or an empty string. */
 export function chosenLanguage(id) {
-    const value = saving.get(id)?.value ?? session(id)?.replyLanguage?.chosen ?? remembered(id);
+    const value = saving.get(id)?.value ?? session(id)?.replyLanguage?.chosen;
     return value === OFF ? OFF : languageCode(value) ?? '';
 }
 
@@ -51,10 +37,8 @@ export async function chooseLanguage(id, value) {
             const { data, index } = await put(
                 `/sessions/${id}/translations/language`, { language: value || 'auto' });
             if (data && state.me) absorbSession(data, index);
-            if (state.me && remembered(id)) remember(id, '');
         } catch (problem) {
-            if (problem.code === 'needs_level') remember(id, value);
-            else alert(problem, t('translation.reply.notChosen'));
+            alert(problem, t('translation.reply.notChosen'));
         }
     })();
     await mine.saved;

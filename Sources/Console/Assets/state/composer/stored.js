@@ -1,5 +1,5 @@
 // Unsent work as it is kept in localStorage and taken to another node. All functions are pure.
-// That node may run release 0.4.0, so the fields of that release keep their names and meanings.
+// An earlier release may have stored it, so the fields keep their names and meanings.
 
 import { joined } from '../../lib/richtext/entities.js';
 

@@ -63,12 +63,8 @@ extension RoutingState {
         scheduleReply(desk, place!)
     }
 
-    /// The session is answered, or no longer its owner's.
-    mutating func unwatch(_ session: inout Session) {
-        session.isReplyPaused = false
-        guard let reading = session.replyDue, let owner = session.owner else { return }
-        session.replyDue = nil
-        guard !level.has(.unifiedReassignment) else { return }
+    /// Takes a session out of its owner's watch.
+    mutating func removeFromWatch(_ session: Session, of owner: AgentID, due reading: Int64) {
         let desk = deskSlots[owner]!
         let place = desks[desk].watches.firstIndex { $0.project == session.project }!
         desks[desk].watches[place].dues.remove(.init(reading: reading, session: session.id))
@@ -119,16 +115,6 @@ extension RoutingState {
             draft.watches.note(.init(agent: desks[desk].account.id, project: project))
             scheduleReply(desk, place)
         }
-    }
-
-    /// Whether an agent could answer. A stale page stops no clock: what its agent does not see is
-    /// to go to somebody else.
-    func isReceiving(_ desk: Int, in slot: Int) -> Bool {
-        if hasPhonePeriod(desks[desk].account.id, in: slot) { return true }
-        let grace = rooms[slot].project.settings.hiddenGraceMilliseconds
-        let reasons = desks[desk].absence(at: now.time, graceMilliseconds: grace).reasons
-        let isStale = desks[desk].pages.staleSince(at: now.time) != nil
-        return reasons.isEmpty || isStale && reasons == .notReceiving
     }
 
     /// When the next session of a watch will have waited too long.
