@@ -106,9 +106,9 @@ def test_unsaved_preferences_move_along_and_an_unready_node_costs_no_draft(new_o
         status=503, json={"code": "overloaded", "title": "Overloaded"}))
     page.get_by_label("Theme").select_option("Dark")
     page.get_by_label("Send messages with").select_option("no")
-    page.evaluate("view => { location.hash = view; }", view)
     with page.expect_response("**/api/v1/me/move"):
-        page.evaluate("localStorage.language = 'zh'; location.reload()")
+        page.get_by_label("Language", exact=True).select_option("zh")
+    page.evaluate("view => { location.hash = view; }", view)
     box = page.locator(".composer rich-text")
     page.route("**/reply", lose, times=1)
     box.fill("Lost on the way")
