@@ -230,7 +230,7 @@ import Testing
     @Test func `Leads are counted, and customers keep their agents`() throws {
         var faults = Faults()
         (faults.leads, faults.crashEvery, faults.crashLeader) = (400, 2_000, 1_000)
-        let runs = try (0..<4).map { try Run.run(seed: $0, faults: faults).leads }
+        let runs = try (0..<12).map { try Run.run(seed: $0, faults: faults).leads }
         for count: KeyPath<LeadCounts, Int> in [\.counted, \.limited, \.dedicated, \.poolTransfers]
         {
             #expect(runs.contains { $0[keyPath: count] > 0 }, "\(count)")
