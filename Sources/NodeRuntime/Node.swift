@@ -477,7 +477,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
         }
     }
 
-    /// A leader is in office once its epoch has begun at a level that this release serves.
+    /// A leader is active once its epoch has begun at a level that this release serves.
     private func followOffice() {
         let isInOffice = role.role == .leader && replica.state.routing.epoch == role.term.rawValue
         let epoch = isInOffice && isLevelServed ? role.term.rawValue : nil
