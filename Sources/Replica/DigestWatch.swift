@@ -127,10 +127,21 @@ struct DigestWatch: Sendable {
                 }
             }
         }
-        let agreeing = peers.filter {
-            $0.isVoter && $0.differing.isEmpty && $0.agreed >= index
-        }
-        return agreeing.count + (isVoter ? 1 : 0) >= needed || toldToAgree >= index
+        return hasMajority(at: index)
             ? .othersDiffer(differing.map(\.id), index: index) : .undecided(index: index)
+    }
+
+    /// For each peer that differs, this node's digest at the newest index where the peer differs
+    /// and a majority agrees. At a later index, this node's own state may be wrong.
+    var majorityDigests: [Report] {
+        peers.compactMap { peer in
+            peer.differing.last { hasMajority(at: $0.report.index) }
+                .map { Report(index: $0.report.index, digest: $0.mine) }
+        }
+    }
+
+    private func hasMajority(at index: LogIndex) -> Bool {
+        let agreeing = peers.count { $0.isVoter && $0.differing.isEmpty && $0.agreed >= index }
+        return agreeing + (isVoter ? 1 : 0) >= Quorum.size(of: voters) || toldToAgree >= index
     }
 }

@@ -174,9 +174,9 @@ extension Replica {
     private mutating func judge() {
         let found = watch.compare(applied: mark.index)
         let verdict = watch.verdict
-        if case .othersDiffer = verdict {
+        if !found.isEmpty, case .othersDiffer = verdict {
             // A follower hears leaders alone: it can't know whether it is of the minority.
-            for (_, mine) in found {
+            for mine in watch.majorityDigests {
                 for peer in raft.configuration.voters where peer != id {
                     outgoing.append((peer, .majority(mine)))
                 }

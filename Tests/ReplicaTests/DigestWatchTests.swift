@@ -111,4 +111,18 @@ import Testing
         var watch = watch([1, 2])
         #expect(verdict(&watch, [(2, 999)]) == .undecided(index: LogIndex(10)))
     }
+
+    @Test func `A digest is announced only for an index at which a majority has agreed`() {
+        var watch = watch([1, 2, 3, 4, 5])
+        for peer: UInt64 in [2, 3] { watch.heard(report(10, 100), from: NodeID(peer)) }
+        watch.heard(report(10, 7), from: NodeID(5))
+        _ = watch.compare(applied: LogIndex(10))
+        watch.this(report(11, 110))
+        watch.heard(report(11, 8), from: NodeID(5))
+        _ = watch.compare(applied: LogIndex(11))
+        #expect(watch.majorityDigests == [report(10, 100)])
+        for peer: UInt64 in [2, 3] { watch.heard(report(11, 110), from: NodeID(peer)) }
+        _ = watch.compare(applied: LogIndex(11))
+        #expect(watch.majorityDigests == [report(11, 110)])
+    }
 }
