@@ -190,8 +190,11 @@ let package = Package(
         tests("WireTests", ["Wire"]),
         tests("RaftTests", ["Raft", "Wire"]),
         tests(
-            "RoutingTests", ["Assignment", "Raft", "Routing", "RoutingModel", "Storage", "Wire"],
-            fixtures: true),
+            "RoutingTests",
+            [
+                "Assignment", "Raft", "Replica", "Routing", "RoutingModel", "Simulation", "Storage",
+                "Wire",
+            ], fixtures: true),
         tests("HTTPTests", ["Crypto", "HTTP", "Wire"]),
         tests("TelegramTests", ["Telegram", "Wire"]),
         tests("ReplicaTests", ["Replica", "Raft", "Routing", "Wire", "Simulation"]),

@@ -149,8 +149,6 @@ extension Behaviour {
     @inlinable public static var replyTarget: Self { Self(.fourth) }
     /// Retention keeps totals of the deleted sessions and clicks for reports.
     @inlinable public static var retentionTotals: Self { Self(.fourth) }
-    /// One command sends every kind of reply, including an album or a file with a quote.
-    @inlinable public static var sendCommand: Self { Self(.fourth) }
     /// An agent can snooze a session.
     @inlinable public static var snoozing: Self { Self(.fourth) }
     /// A session becomes unanswered again if its answer fails or is deleted.

@@ -206,7 +206,7 @@ struct ChatWatch {
         try checkPlace(of: session, post, state)
         let newest = newestRequests[session.id] ?? 0
         newestRequests[session.id] = newest
-        if case .edited = stored.what, !isBlocked, state.level >= .sixth,
+        if case .edited = stored.what, !isBlocked,
             session.state != .completed || update.extras?.addressing != .aside
         {
             newestRequests[session.id] = max(newest, post.updateID)
@@ -225,7 +225,7 @@ struct ChatWatch {
             return nil
         }
         if case .client = post.writer { throw Violation("\(name) is taken for staff") }
-        let saysSomething = state.level < .sixth || ["text", "voice"].contains(post.kind)
+        let saysSomething = ["text", "voice"].contains(post.kind)
         guard post.writer.canAnswer, saysSomething, post.updateID > newest,
             session.state != .completed
         else {

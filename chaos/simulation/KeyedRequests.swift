@@ -23,12 +23,12 @@ final class KeyedRequests {
     private static func mark(_ number: Int) -> Text { Text("keyed\(number)") }
 
     /// A new request: an answer to a customer, or a new agent where there is no session.
-    func ask(in owned: (session: Session, owner: AgentID)?, at level: FeatureLevel) throws {
+    func ask(in owned: (session: Session, owner: AgentID)?) throws {
         let mark = Self.mark(asked.count)
         let number = UInt64(asked.count)
         let command: Command =
             if let owned {
-                OutgoingMessage(owned.session.id, by: owned.owner, text: mark).command(at: level)
+                .send(OutgoingMessage(owned.session.id, by: owned.owner, text: mark))
             } else {
                 .createAgent(by: nil, login: mark, name: mark, passwordHash: "x", isAdmin: false)
             }
@@ -38,7 +38,7 @@ final class KeyedRequests {
         // Some clients are impatient.
         if cluster.chance.happens(permille: 300) { try submit(asked.count - 1) }
         // Some change their mind. The cancellation must be answered like the request.
-        if level >= .fourth, let owned, cluster.chance.happens(permille: 300) {
+        if let owned, cluster.chance.happens(permille: 300) {
             try submit(asked.count - 1, cancelledBy: owned.owner)
         }
     }

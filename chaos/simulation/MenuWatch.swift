@@ -44,8 +44,6 @@ struct MenuWatch {
     private(set) var counts = MenuCounts()
     private var time = LogTime(milliseconds: 0)
     private var walks: [SessionID: Walk] = [:]
-    /// The prompts whose buttons have taken effect below level 5.
-    private var answered: Set<Int64> = []
     /// Each customer's latest accepted press, until something else happens in their chat.
     private var lastPresses: [TelegramID: (press: ButtonPress, at: LogTime)] = [:]
     /// The label of each button, by its data. The workload labels a button with its step.
@@ -77,8 +75,8 @@ struct MenuWatch {
         for (id, what) in items {
             if case .outbound(let message) = what { note(message, in: id) }
             guard case .menu(let visit) = what, visit.via != .edit else { continue }
-            // From level 5, an old button may start a fresh menu.
-            let mayFollowPress = visit.via == .closed || (visit.via == .start && hasOldButtons)
+            // An old button may start a fresh menu.
+            let mayFollowPress = visit.via == .closed || visit.via == .start
             counts.ways.insert(visit.via)
             // Back and Skip can also arrive as messages.
             let isPressed =
@@ -101,15 +99,11 @@ struct MenuWatch {
             walks[id] = walk
         }
         for case .deliveryFailed(let message, _) in applied.events
-        where state.routing.level >= .sixth
-            && state.routing.session(message.session)?.menuPlace?.message == message.id
-        {
+        where state.routing.session(message.session)?.menuPlace?.message == message.id {
             walks[message.session]?.strandedAt = time
         }
         try checkTimeouts(at: entry.index)
     }
-
-    private var hasOldButtons: Bool { state.routing.level >= .fifth }
 
     private mutating func note(_ message: HistoryItem.Outbound, in id: SessionID) {
         walks[id]?.promptedAt = time
@@ -139,8 +133,9 @@ struct MenuWatch {
         let isDoubleTap = before[user].map {
             $0.press == press && time < $0.at.adding(milliseconds: Self.doubleTapMilliseconds)
         }
-        guard isDoubleTap != true, hasOldButtons || answered.insert(press.numbers[0]).inserted
-        else { throw Violation("at \(index) a second press advances prompt \(press.numbers[0])") }
+        guard isDoubleTap != true else {
+            throw Violation("at \(index) a second press advances prompt \(press.numbers[0])")
+        }
         lastPresses[user] = (press, time)
         return press
     }
@@ -153,12 +148,12 @@ struct MenuWatch {
         let latest = session.flatMap { state.routing.activeMenu(of: $0.project) }
         var menu = visit.via.isStart ? latest : before?.menu
         var hasWay = before.map { leads($0, to: visit) } ?? true
-        if let press, hasOldButtons, press.numbers[0] != before?.prompt {
+        if let press, press.numbers[0] != before?.prompt {
             let label = visit.via == .skip ? Workload.skipLabel : visit.step
             hasWay = visit.via == .back || labels[press.data] == label
         }
         // A press leads into the latest version once the conversation or its version is gone.
-        if press != nil, hasOldButtons,
+        if press != nil,
             before == nil || session?.menuPlace?.version != before?.version
         {
             menu = latest ?? menu

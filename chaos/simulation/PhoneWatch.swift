@@ -16,8 +16,8 @@ public struct PhoneCounts: Equatable, Sendable {
 }
 
 /// Checks after every committed command that a phone gets a session only within the chosen period
-/// and after all consoles, and loses it only at its deadline and only if it was not opened. From
-/// level 5, a session that no page confirmed gets a deadline when the last page is gone, and the
+/// and after all consoles, and loses it only at its deadline and only if it was not opened. A
+/// session that no page confirmed gets a deadline when the last page is gone, and the
 /// agent's devices are notified when the period ends.
 ///
 /// It applies the log to a state of its own.
@@ -39,7 +39,7 @@ struct PhoneWatch {
 
     private var state = ReplicatedState()
     private var time = LogTime(milliseconds: 0)
-    /// When log time was set back, or below level 7 the present leader took office.
+    /// When log time was set back.
     private var restartedAt = LogTime(milliseconds: 0)
     /// The end of the period that each agent last chose.
     private var chosenEnds: [AgentID: LogTime] = [:]
@@ -56,7 +56,6 @@ struct PhoneWatch {
     mutating func commits(_ entry: Entry) throws(Violation) {
         var applied = Applied()
         let before = state.routing
-        let epoch = before.epoch
         let (command, outcome): (Command, Outcome)
         let items: [NewItem]
         do {
@@ -65,7 +64,6 @@ struct PhoneWatch {
         } catch {
             throw Violation("entry \(entry.index) is unreadable: \(error)")
         }
-        if state.routing.epoch != epoch, before.level < .seventh { restartedAt = time }
         var phone: PhoneCommand?
         if case .done = outcome { phone = command.asPhone }
         // Deadlines fire before the command, when the earlier period still holds.
@@ -98,13 +96,13 @@ struct PhoneWatch {
     ) {
         unconfirmed[id] = nil
         let after = state.routing
-        guard after.level >= .fifth, let agent = decision.chosen, decision.way != .named,
+        guard let agent = decision.chosen, decision.way != .named,
             before.hasVisiblePage(agent) || after.hasVisiblePage(agent)
         else { return }
         tenures[id]!.isAtConsole = true
         // The period may have ended and begun again within this entry.
         if case .setAvailable? = command.asPhone { return }
-        guard before.level >= .fifth, let project = after.session(id)?.project,
+        guard let project = after.session(id)?.project,
             before.phoneUntil(of: agent, in: project, at: time) != nil,
             after.phoneUntil(of: agent, in: project, at: time) != nil,
             after.openSessions(of: agent).count < Self.maxUnconfirmed
@@ -137,7 +135,7 @@ struct PhoneWatch {
     {
         // At this time, a period counts until the entry that ends it.
         let (after, past) = (state.routing, LogTime(milliseconds: 0))
-        guard before.level >= .fifth, before.phoneUntil(of: agent, at: past) != nil,
+        guard before.phoneUntil(of: agent, at: past) != nil,
             after.phoneUntil(of: agent, at: past) == nil,
             !before.hasVisiblePage(agent), !after.hasVisiblePage(agent)
         else { return }
@@ -182,16 +180,16 @@ struct PhoneWatch {
             routing.opening(of: routing.session($0)!).isAwaited
         }
         // A lost page can leave any number. Setting log time back clears `tenures`.
-        let count = ids.count { !(tenures[$0]?.isAtConsole ?? (routing.level >= .fifth)) }
+        let count = ids.count { tenures[$0]?.isAtConsole == false }
         guard count <= 2 else {
             throw Violation("at \(index) \(agent) has \(count) unopened sessions")
         }
         for session in ids.compactMap(routing.session) {
             let allowed = routing.project(session.project)?.settings.phoneOpenMilliseconds ?? 0
-            // From level 7 on, the timer pauses while nobody could take the session over.
+            // The timer pauses while nobody could take the session over.
             let held = routing.availability(of: agent, in: session.project, at: time)?.heldUntil
             let mayPause = held != nil || routing.phoneUntil(of: agent, at: time) == nil
-            if routing.level >= .seventh, mayPause, routing.opening(of: session).due == nil {
+            if mayPause, routing.opening(of: session).due == nil {
                 continue
             }
             guard let due = routing.opening(of: session).due,

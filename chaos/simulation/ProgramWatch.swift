@@ -123,7 +123,7 @@ struct ProgramWatch {
             told[queued.update.lane] = words.contains { $0.elementsEqual("started".utf8) }
         }
         let wasEnabled = isEnabled
-        isEnabled = state.routing.level >= .fifth && project.map(state.routing.hasProgram) == true
+        isEnabled = project.map(state.routing.hasProgram) == true
         guard isTold, wasEnabled, isEnabled else { return }
         for user in people.symmetricDifference(withPeople).union(told.keys).sorted()
         where told[user] != people.contains(user) {
@@ -170,9 +170,7 @@ struct ProgramWatch {
         _ inbound: InboundUpdate, _ update: ProgramUpdate?, _ people: Set<Int64>
     ) {
         project = inbound.project
-        // The frozen level 4 can lose track of what was written while the program was off.
-        let isTracked = state.routing.level >= .fifth || state.routing.hasProgram(inbound.project)
-        if isTracked, case .message(let message) = inbound.content,
+        if case .message(let message) = inbound.content,
             people.contains(message.user.rawValue)
         {
             personal[message.user, default: []].append(message.messageID)
@@ -182,7 +180,7 @@ struct ProgramWatch {
             allowed.contains(update.kind)
         else { return }
         // Of a blocked customer, the program learns only what they have paid.
-        if state.routing.level >= .fifth, let user = update.user, update.role != .payment,
+        if let user = update.user, update.role != .payment,
             state.routing.isBarred(user, of: inbound.project)
         {
             return
@@ -207,11 +205,9 @@ struct ProgramWatch {
             "inline_query": 30_000, "callback_query": 150_000, "shipping_query": 150_000,
         ]
         let (before, time) = (owed.count, time)
-        if state.routing.level >= .fifth {
-            owed.removeAll { each in
-                lifetimes[each.update.kind].map { each.at.adding(milliseconds: $0) <= time }
-                    ?? false
-            }
+        owed.removeAll { each in
+            lifetimes[each.update.kind].map { each.at.adding(milliseconds: $0) <= time }
+                ?? false
         }
         owed = Array(owed.dropFirst(max(0, count - (before - owed.count))))
     }

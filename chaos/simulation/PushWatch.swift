@@ -122,7 +122,7 @@ struct PushWatch {
                     $0.session == id && $0.at == time
                 }
             }
-            if state.routing.level >= .fifth, !isPushed {
+            if !isPushed {
                 debts[owner] = Debt(session: id, index: index)
             }
             return

@@ -49,7 +49,7 @@ struct RecordWatch {
             Self.noteNeed(new.item, in: &known)
             let record = known.recorder.take(
                 new.item, ordinal: new.ordinal, of: new.session, in: ProjectID(0))
-            if let record, state.level >= .second {
+            if let record {
                 count += 1
                 if let problem = Self.problem(record, new.item, known, command) {
                     throw Violation("the record of session \(new.session) \(problem): \(record)")

@@ -63,8 +63,6 @@ struct RequestWatch {
     private var scoredAt: [TelegramID: LogTime] = [:]
     /// The data of the menu's buttons that ask for a person.
     private var personButtons: Set<Text> = []
-    /// The conversations with the bot that began below level 5.
-    private var exempt: Set<SessionID> = []
     /// Nil unless the project may serve Business accounts and groups.
     private(set) var chats: ChatWatch?
 
@@ -101,8 +99,6 @@ struct RequestWatch {
             throw Violation("at \(entry.index) \(error)")
         }
     }
-
-    private var isGuaranteed: Bool { state.routing.level >= .fifth }
 
     private mutating func judge(
         _ command: Command, _ outcome: Outcome, _ meaning: ChatWatch.Meaning?, _ items: [Item],
@@ -158,10 +154,10 @@ struct RequestWatch {
         return update.payment == nil && !(message.kind == "text" && controls.contains(message.text))
     }
 
-    /// From level 6, an edit that no bot follows is in an open session or notifies an agent.
+    /// An edit that no bot follows is in an open session or notifies an agent.
     private func checkEdit(_ update: InboundUpdate) throws(Violation) {
         let routing = state.routing
-        guard routing.level >= .sixth, case .edit(let message) = update.content,
+        guard case .edit(let message) = update.content,
             message.extras.addressing != .aside, !isDiscarded(update, of: message.user),
             !routing.isFromBarredAuthor(update),
             message.user.isOfConnectedChat || !routing.hasProgram(update.project)
@@ -254,7 +250,6 @@ struct RequestWatch {
             $0.id == message.extras.replyTo && $0.keyboard == .forceReply
         }
         let isFirst = prompt.map { answered.insert($0.outbox).inserted } ?? false
-        guard isGuaranteed else { return }
         let name = "message \(message.messageID) of customer \(chat.user)"
         guard isComment else { throw Violation("\(name) is in no session") }
         guard isFirst, let since = scoredAt[chat.user],
@@ -267,12 +262,11 @@ struct RequestWatch {
     }
 
     private mutating func noteAsking(in chat: Chat) throws(Violation) {
-        guard isGuaranteed else { return }
         guard let session = latestSession(in: chat), session.state != .completed else {
             throw Violation("customer \(chat.user) asked for a person, and has no open session")
         }
         // An agent who has the conversation already need not be told again.
-        guard session.state == .bot, !exempt.contains(session.id) else { return }
+        guard session.state == .bot else { return }
         debts[session.id, default: Debt()].hasAskedForPerson = true
         try checkPlace(of: session.id)
     }
@@ -286,7 +280,7 @@ struct RequestWatch {
 
     private mutating func followUnassignment(_ item: Item) throws(Violation) {
         let id = item.session
-        if case .gaveBack = item.what, state.routing.level >= .sixth {
+        if case .gaveBack = item.what {
             awaitingColleague.insert(id)
             counts.unassignments += 1
         }
@@ -307,8 +301,7 @@ struct RequestWatch {
 
     private mutating func follow(_ item: Item, request: Int64?, read: Int64?) throws(Violation) {
         let id = item.session
-        let isChecked = isGuaranteed && !exempt.contains(id)
-        if case .inbound(let message) = item.what, message.messageID == request, isChecked {
+        if case .inbound(let message) = item.what, message.messageID == request {
             debts[id, default: Debt()].messages.append((message.messageID, item.ordinal))
             debts[id]?.hasReply = false
             counts.requests += 1
@@ -316,7 +309,6 @@ struct RequestWatch {
             follow(message, in: id)
         } else if case .menu(let visit) = item.what, visit.via != .edit {
             let asked = questions.removeValue(forKey: id) ?? []
-            guard isChecked else { return }
             if visit.kind == .handover { debts[id, default: Debt()].hasAskedForPerson = true }
             guard visit.via == .answer else { return }
             guard asked.contains(where: { answered.contains($0) || perhapsAnswered.contains($0) })
@@ -350,7 +342,7 @@ struct RequestWatch {
             questions[id, default: []].append(message.outbox)
         }
         for button in (message.keyboard?.buttons ?? []).joined()
-        where isGuaranteed && button.text == Workload.personStep {
+        where button.text == Workload.personStep {
             personButtons.insert(button.data)
         }
     }
@@ -401,12 +393,7 @@ struct RequestWatch {
     private mutating func checkPlace(of id: SessionID) throws(Violation) {
         let routing = state.routing
         let session = routing.session(id)
-        if session?.state != .bot {
-            questions[id] = nil
-            exempt.remove(id)
-        } else if !isGuaranteed {
-            exempt.insert(id)
-        }
+        if session?.state != .bot { questions[id] = nil }
         guard let debt = debts[id] else { return }
         guard let session, isListed(session, in: routing), !routing.viewers(of: id).isEmpty else {
             throw Violation("session \(id) is in nobody's list, and needs a person: \(debt)")

@@ -13,7 +13,7 @@ public struct WaitCounts: Sendable {
     public var records = 0
 }
 
-/// Checks after every committed command, from feature level 7 on, that a customer who has waited
+/// Checks after every committed command that a customer who has waited
 /// too long for one agent moves to another, and not sooner:
 ///
 /// - Each agent gets the full time, and one who is away is warned first.
@@ -100,8 +100,7 @@ struct WaitWatch {
         do throws(Violation) {
             counts.records += try records.follow(items, of: command, in: state.routing)
             try leads.follow(items, applied, in: state.routing)
-            guard state.routing.level >= .seventh,
-                let project = state.routing.projects.first(where: { !$0.members.isEmpty })
+            guard let project = state.routing.projects.first(where: { !$0.members.isEmpty })
             else { return }
             if command == .resetTime { (lastReset, unstaffedSince) = (clock, nil) }
             if state.routing.epoch != epoch || command == .resetTime || settings != project.settings

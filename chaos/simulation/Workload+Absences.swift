@@ -7,7 +7,7 @@ extension Workload {
     func actForAbsences(_ project: ProjectID) throws {
         guard let view, let settings = view.state.project(project)?.settings else { return }
         if settings.hiddenGraceMilliseconds != 0 || cluster.chance.happens(permille: 8) {
-            return try setTimers(settings, of: project, at: view.state.level)
+            return try setTimers(settings, of: project)
         }
         let agent = somebody
         let number = UInt64(agent.rawValue)
@@ -27,21 +27,17 @@ extension Workload {
         }
     }
 
-    private func setTimers(_ old: ProjectSettings, of project: ProjectID, at level: FeatureLevel)
-        throws
-    {
+    private func setTimers(_ old: ProjectSettings, of project: ProjectID) throws {
         var settings = old
         settings.hiddenGraceMilliseconds = 0
         settings.timers.firstReplyMilliseconds = cluster.chance.pick([nil, nil, 150, 600])
         settings.timers.firstReplyMoves = cluster.chance.pick([0, 2, 2, 5])
         settings.timers.goneMilliseconds = cluster.chance.pick([200, 200, 800])
         settings.reopenMilliseconds = cluster.chance.pick([0, 86_400_000])
-        if level >= .seventh {
-            settings.preferPreviousAgent = cluster.chance.happens(permille: 500)
-            settings.replyTargetMilliseconds = cluster.chance.pick([nil, 300])
-            settings.reassignWhenAway = cluster.chance.happens(permille: 600)
-            settings.reassignOverdue = cluster.chance.happens(permille: 500)
-        }
+        settings.preferPreviousAgent = cluster.chance.happens(permille: 500)
+        settings.replyTargetMilliseconds = cluster.chance.pick([nil, 300])
+        settings.reassignWhenAway = cluster.chance.happens(permille: 600)
+        settings.reassignOverdue = cluster.chance.happens(permille: 500)
         try submit(.updateProject(project, by: agents[0], settings))
     }
 }

@@ -8,7 +8,8 @@ import Wire
 extension Workload {
     /// One step.
     func actForBroadcasts(_ project: ProjectID) throws {
-        guard let (node, state) = view, state.level >= .fourth else { return }
+        guard let view else { return }
+        let (node, state) = (view.node, view.state)
         let all = state.broadcasts(of: project)
         let open = all.filter { !$0.state.hasEnded }
         guard !open.isEmpty else { return try draftBroadcast(in: project) }
@@ -17,14 +18,14 @@ extension Workload {
         switch cluster.chance.number(0...199) {
         case 0..<80: try submit(.broadcast(progress(of: broadcast, in: state, at: node)))
         // Only a leader's view can send.
-        case 80..<170: for _ in 0..<(cluster.ids.count + 1) / 2 { try send() }
-        case 170..<173 where senderLevel >= .fifth: try unsubscribe(from: project, state)
-        case 173..<177 where senderLevel >= .fifth:
+        case 80..<170: for _ in 0..<quorum { try send() }
+        case 170..<173: try unsubscribe(from: project, state)
+        case 173..<177:
             try submit(actingOnCustomers(of: project, state))
         case 170..<184: try pressButton(of: cluster.chance.pick(all))
         case 184..<188: try submit(.broadcast(.trial(id, by: by, to: user)))
         case 188..<193: try submit(.broadcast(.pause(id, by: by)))
-        case 193 where state.level >= .fifth: try submit(.broadcast(.halt(id, .walletBlocked)))
+        case 193: try submit(.broadcast(.halt(id, .walletBlocked)))
         case 193..<195: try submit(.broadcast(.halt(id, .botUnavailable)))
         case 195..<197: if open.count < 2 { try draftBroadcast(in: project) }
         case 197..<199: try submit(.broadcast(.remove(cluster.chance.pick(all).id, by: by)))
@@ -35,7 +36,7 @@ extension Workload {
     private func draftBroadcast(in project: ProjectID) throws {
         var content = BroadcastContent(name: "sale", segment: SegmentID(1), text: "Hi {customer}")
         content.buttons = [Menu.Button("Tell me more")]
-        if senderLevel >= .fifth, nextMessageID.isMultiple(of: 2) {
+        if nextMessageID.isMultiple(of: 2) {
             (content.segment, content.filter) = (BroadcastContent.noSegment, CustomerFilter())
             content.text = content.text.with(entities: [[TextEntity(.bold, 3, 10)]])
         }
@@ -49,10 +50,10 @@ extension Workload {
     }
 
     private func hurry(_ id: BroadcastID, steps: Int) {
-        guard steps > 0, let (node, state) = view, let broadcast = state.broadcast(id) else {
+        guard steps > 0, let view, let broadcast = view.state.broadcast(id) else {
             return
         }
-        let command = progress(of: broadcast, in: state, at: node)
+        let command = progress(of: broadcast, in: view.state, at: view.node)
         try? submit(.broadcast(command)) { [self] _ in hurry(id, steps: steps - 1) }
     }
 
@@ -69,12 +70,10 @@ extension Workload {
             let rest = Self.users.drop { $0 < next.rawValue }
             let batch = rest.prefix(Int(cluster.chance.number(1...16))).map { TelegramID($0) }
             guard !batch.isEmpty else { return .finish(id) }
-            // A batch that was made before the level was raised can arrive after that.
-            guard !batch.count.isMultiple(of: 4), let disk = cluster.members[node]?.disk else {
-                return .queue(id, from: next, batch)
-            }
             let ids = state.evictedRecipients(batch, of: broadcast.project)
-            let rows = disk.evicted(ids).filter(state.isCurrent).map { ($0.id, $0) }
+            let rows = cluster.rows(of: node).evicted(ids).filter(state.isCurrent).map {
+                ($0.id, $0)
+            }
             return state.borrowing(Dictionary(uniqueKeysWithValues: rows))
                 .queueCommand(for: broadcast, to: batch)
         }
@@ -89,14 +88,14 @@ extension Workload {
         ])
         var update = newUpdate(broadcast.project, .callback(user: user, data: press.data))
         if press.feature == .subscription, update.updateID % 3 == 0,
-            senderLevel >= .fifth, case .callback(let user, _) = update.content
+            case .callback(let user, _) = update.content
         {
             update.content = .message(
                 InboundMessage(
                     user: user, name: "Customer", messageID: messageID, text: "Yes"))
             update.repliedButton = press.data
         }
-        if case .callback = update.content, senderLevel >= .fifth {
+        if case .callback = update.content {
             update.presser = .customer(name: "Presser", username: "", language: "de")
         }
         try receive(update)

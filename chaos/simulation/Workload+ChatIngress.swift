@@ -15,7 +15,7 @@ extension Workload {
 
     /// Takes a post through the steps that it needs: a request, a customer number, the update.
     func ingest(_ post: ClientChats.Post, _ project: ProjectID, hasObserved: Bool = false) throws {
-        guard let state = view?.state, state.level >= .fifth else { return }
+        guard let state = view?.state else { return }
         let site = cluster.clientChats.sites[post.place.site]
         let connected = post.connection.flatMap {
             state.connectedChat(connectionID: $0, in: project)
@@ -29,7 +29,7 @@ extension Workload {
         guard let chat = connected ?? state.connectedChat(telegramID: post.siteID, in: project),
             state.isServed(chat)
         else { return }
-        if post.act == .delete, state.level >= .sixth {
+        if post.act == .delete {
             try submit(.chat(.noteDeletion(chat.id, messageIDs: [post.messageID])))
         }
         let person = post.place.person
@@ -81,10 +81,8 @@ extension Workload {
         {
             context.addressing = post.hasMention ? .toTeam : .aside
         }
-        if context.chatKind == .business, sender == nil, post.act == .edit, let view,
-            view.state.level >= .sixth
-        {
-            context.originalAt = cluster.members[view.node]?.process?.status.logTime
+        if context.chatKind == .business, sender == nil, post.act == .edit, let view {
+            context.originalAt = view.time
         }
         // Some members quote the person who may be erased.
         if context.chatKind == .group, post.messageID.isMultiple(of: 5) {

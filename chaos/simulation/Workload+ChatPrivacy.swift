@@ -13,7 +13,8 @@ extension Workload {
 
     /// One step of the erasure of a person, an account's owner, a group or a topic.
     func eraseInChats(_ project: ProjectID) throws {
-        guard let (node, state) = view, let disk = cluster.members[node]?.disk else { return }
+        guard let view else { return }
+        let (state, disk) = (view.state, cluster.rows(of: view.node))
         if let command = state.nextBusinessChatErasure { return try submit(command) }
         guard let erasure = state.erasureUnderWay else {
             let groups = chatCustomers(of: project, state).filter {
@@ -35,12 +36,10 @@ extension Workload {
 
     /// Removes the person's messages and quotes from the latest sessions of groups and accounts.
     private func redactSharedHistories(
-        for erasure: Erasure, _ state: RoutingState, _ disk: SimulatedDisk
+        for erasure: Erasure, _ state: RoutingState, _ disk: any StoredRows
     ) throws {
         guard let person = erasure.user, !person.isOfConnectedChat else { return }
-        if state.level >= .sixth {
-            try submit(.erasure(.redactUpdates(erasure.id, names: ["Ada"], usernames: ["ada"])))
-        }
+        try submit(.erasure(.redactUpdates(erasure.id, names: ["Ada"], usernames: ["ada"])))
         let redaction = HistoryRedaction(of: person, before: erasure.id.rawValue)
         for number in chatCustomers(of: erasure.project, state) {
             guard let id = state.latestSession(project: erasure.project, user: number) else {

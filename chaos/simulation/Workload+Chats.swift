@@ -13,7 +13,7 @@ extension Workload {
 
     /// One step.
     func actInChats(_ project: ProjectID) throws {
-        guard let state = view?.state, state.level >= .fifth,
+        guard let state = view?.state,
             let settings = state.project(project)?.settings
         else { return }
         if !(settings.chats.business && settings.chats.groups),
@@ -36,7 +36,7 @@ extension Workload {
         case 76..<118: try decide(project, state)
         case 118..<128: try changeSite(project, state)
         case 128..<152: try work(project, state)
-        case 152..<164: for _ in 0..<(cluster.ids.count + 1) / 2 { try send() }
+        case 152..<164: for _ in 0..<quorum { try send() }
         case 164..<170: try changeTeam(project)
         case 170..<174: try blockInChats(project, state)
         case 174..<186: try eraseInChats(project)
@@ -134,9 +134,7 @@ extension Workload {
         {
             site.closedTopics = isOpen ? [] : [place.topic]
             var facts: [CustomerFact] = [.topic(isOpen ? .open : .closed), .topicName("Billing")]
-            if state.level >= .sixth {
-                facts.append(.staffUsername(cluster.chance.pick(Self.team), "renamed"))
-            }
+            facts.append(.staffUsername(cluster.chance.pick(Self.team), "renamed"))
             let customer = Chat(project: project, user: number)
             command = .note(customer, cluster.chance.pick(facts), updateID: updateID)
         } else {
@@ -174,7 +172,7 @@ extension Workload {
         options.signsReplies = cluster.chance.happens(permille: 500)
         options.anonymousAdministrators = cluster.chance.pick([.client, .staff])
         options.answeredBy = cluster.chance.pick([.agents, .both])
-        options.mentionsOnly = senderLevel >= .sixth && cluster.chance.happens(permille: 300)
+        options.mentionsOnly = cluster.chance.happens(permille: 300)
         return options
     }
 

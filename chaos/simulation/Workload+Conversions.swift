@@ -6,10 +6,10 @@ import Wire
 extension Workload {
     /// One step.
     func actForConversions(_ project: ProjectID) throws {
-        guard let state = view?.state, state.level >= .fourth else { return }
+        guard let state = view?.state else { return }
         let triggers: [ConversionRule.Trigger] = [.started, .reachedPerson, .outcome("sale")]
         let destination = state.conversionDestinations(of: project).first
-        let prefersMeta = state.level >= .fifth && nextMessageID.isMultiple(of: 3)
+        let prefersMeta = nextMessageID.isMultiple(of: 3)
         var settings = ConversionSettings(
             name: "tracker", kind: destination?.settings.kind ?? (prefersMeta ? .meta : .postback),
             events: triggers.map { ConversionRule($0, name: "lead") })
@@ -23,13 +23,13 @@ extension Workload {
             }
         }
         switch cluster.chance.number(0...199) {
-        case 110..<120 where state.level >= .fifth:
+        case 110..<120:
             let attempts = state.conversionAttempts(of: id)
             guard let last = attempts.last(where: { $0.result != .delivered }) else { return }
             try submit(.conversions(.resend(id, sequence: last.sequence, by: nil)))
         case 0..<120:
             // With a duration, the platform has refused the event. Without one, it was skipped.
-            let duration: UInt32? = state.level >= .fifth && nextMessageID % 2 == 0 ? 5 : nil
+            let duration: UInt32? = nextMessageID % 2 == 0 ? 5 : nil
             let reports = state.conversionLanes.prefix(10).compactMap { id, lane in
                 state.nextConversion(for: id, in: lane, after: 0).map { conversion in
                     let attempt = AttemptReport(
@@ -53,7 +53,7 @@ extension Workload {
             try submit(.outcomes(.recordForCustomer(chat, by: agents[0], entry)))
         case 185..<190: try submit(.conversions(.test(id, by: nil)))
         case 190..<199:
-            settings.sendsNetAmounts = state.level >= .fifth && settings.kind == .postback
+            settings.sendsNetAmounts = settings.kind == .postback
             settings.isEnabled = cluster.chance.happens(permille: 900)
             try submit(.conversions(.update(id, by: nil, settings, sealedSecret: [7])))
         default: try submit(.conversions(.remove(id, by: nil)))

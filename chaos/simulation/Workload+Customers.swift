@@ -26,7 +26,7 @@ extension Workload {
         let answer: Text =
             switch shown.last.flatMap({ Self.questions[$0.text] }) {
             case .number?:
-                senderLevel >= .fifth && nextMessageID % 6 == 1 ? Self.ambiguousNumber : "4512"
+                nextMessageID % 6 == 1 ? Self.ambiguousNumber : "4512"
             case .email?: "ada@example.com"
             case .anyPhone?:
                 [Self.skipLabel, Self.backLabel, "+49 171 2345678"][min(2, Int(nextMessageID % 5))]
@@ -50,11 +50,11 @@ extension Workload {
             let id = nextMessageID
             // The edit corrects a valid number, or turns an invalid answer into a valid one.
             try write(id.isMultiple(of: 4) ? "7" : "my parcel is lost", in: chat)
-            guard senderLevel >= .fifth, id.isMultiple(of: 2) else { return }
+            guard id.isMultiple(of: 2) else { return }
             let edited = InboundMessage(user: chat.user, name: "", messageID: id, text: answer)
             try receive(newUpdate(chat.project, .edit(edited)))
         case 14:
-            let hasCaption = senderLevel >= .fifth && nextMessageID.isMultiple(of: 2)
+            let hasCaption = nextMessageID.isMultiple(of: 2)
             try write(hasCaption ? answer : "", kind: "photo", in: chat)
         case 15, 16:
             if !keyboards.isEmpty { try press(cluster.chance.pick(keyboards), in: chat) }
@@ -93,20 +93,18 @@ extension Workload {
 
     /// An agent reads a conversation at any node, and ends it while its customer writes.
     func raceCustomer() throws {
-        guard let view, view.state.level >= .fifth,
-            let index = cluster.members[view.node]?.process?.replica.mark.index
-        else { return }
+        guard let view else { return }
         let owner = somebody
         let open = view.state.openSessions(of: owner)
         guard !open.isEmpty, let session = view.state.session(cluster.chance.pick(open)) else {
             return
         }
-        let (id, version, seen) = (session.id, session.version, Int64(index.rawValue))
+        let (id, version, seen) = (session.id, session.version, view.index)
         let command = Command.ifSeen(
             cluster.chance.happens(permille: 800)
                 ? .complete(id, by: owner, version: version, seen: seen)
                 : .returnToBot(id, by: owner, version: version, seen: seen))
-        cluster.oracle.requests?.agent(hasRead: session.historyCount, before: command)
+        simulated?.oracle.requests?.agent(hasRead: session.historyCount, before: command)
         let chat = Chat(project: session.project, user: session.user)
         let writesFirst = cluster.chance.happens(permille: 500)
         if writesFirst { try write("one more thing", in: chat) }

@@ -11,11 +11,11 @@ extension Workload {
         let remark = Command.addRemark(id, by: agents[0], text: "remark")
         evict(ids, at: member) { [self] in
             guard let former = member.disk.evicted([id]).first else { return }
-            _ = try? cluster.submit(remark, at: member.id) { [self] _ in
+            try? submit(remark, at: member.id) { [self] _ in
                 evict([id], at: member) { [self] in
                     try? loseWrite(after: former, at: member)
                     // Another remark would overwrite the lost one, and hide the loss.
-                    _ = try? cluster.submit(member.disk.restoration(of: [id]), at: member.id) { _ in
+                    try? submit(member.disk.restoration(of: [id]), at: member.id) { _ in
                     }
                 }
             }
@@ -26,7 +26,7 @@ extension Workload {
     private func evict(
         _ ids: [SessionID], at member: SimulatedCluster.Member, then proceed: @escaping () -> Void
     ) {
-        _ = try? cluster.submit(.eviction(.evict(ids)), at: member.id) { answer in
+        try? submit(.eviction(.evict(ids)), at: member.id) { answer in
             guard case .applied(_, .done(let count)) = answer, count > 0 else { return }
             member.disk.flush()
             member.disk.settle()
@@ -57,9 +57,8 @@ extension Workload {
         var remains = SessionRemains(user: lost.user)
         (remains.previous, remains.historyCount) = (lost.previous, lost.historyCount)
         for ordinal in 0..<lost.historyCount {
-            let key = SimulatedDisk.RowKey(
-                table: RowTable.history.rawValue, major: id.rawValue, minor: ordinal)
-            remains.add(try HistoryItem(value: member.disk.rows[key] ?? []))
+            remains.add(
+                try HistoryItem(value: member.disk.row(.history, id.rawValue, ordinal) ?? []))
         }
         if remains.wasOpen != (lost.version > 1) {
             violation = Violation("the history of \(id) contradicts its version \(lost.version)")
@@ -68,7 +67,7 @@ extension Workload {
             let rows = state.substitute(for: id, from: remains, at: index.rawValue)
         else { return }
         cluster.note { "node \(member.id) rebuilds session \(id)" }
-        _ = try cluster.submit(.eviction(.rebuild(rows)), at: member.id) { _ in }
+        try submit(.eviction(.rebuild(rows)), at: member.id) { _ in }
     }
 
     private func parkUpdate(of chat: Chat) throws {

@@ -7,55 +7,27 @@ import Wire
 extension Workload {
     /// Evicts a few sessions, chosen from any node's possibly stale view.
     func evict(_ project: ProjectID) throws {
-        guard let view else { return }
+        guard let view, let member = simulated?.members[view.node] else { return }
         let never = LogTime(milliseconds: .max)
         let ids = view.state.evictableSessions(
             in: project, completedBefore: never, restoredBefore: never
         ).sessions.filter { _ in cluster.chance.happens(permille: 700) }
-        guard !ids.isEmpty else { return try evictAgain(project, view.node) }
-        if cluster.chance.happens(permille: 500), let member = cluster.members[view.node] {
+        guard !ids.isEmpty else { return try evictAgain(project, at: member) }
+        if cluster.chance.happens(permille: 500) {
             return try damageRows(evicting: ids, at: member)
         }
         try submit(.eviction(.evict(ids)))
     }
 
     /// Changes an evicted session, evicts it, and then restores it from the row as it was before.
-    private func evictAgain(_ project: ProjectID, _ node: NodeID) throws {
-        guard let member = cluster.members[node], let state = member.process?.replica.state.routing,
+    private func evictAgain(_ project: ProjectID, at member: SimulatedCluster.Member) throws {
+        guard let state = member.process?.replica.state.routing,
             let id = state.completed(in: project, limit: 5).first(where: state.isEvicted)
         else { return }
         let outdated = member.disk.restoration(of: [id])
         try submit(.addRemark(id, by: agents[0], text: "remark")) { [self] _ in
             try? submit(.eviction(.evict([id]))) { [self] _ in try? submit(outdated) }
         }
-    }
-}
-
-extension SimulatedDisk {
-    /// The rows of those sessions that are evicted, as far as rows are written.
-    func evicted(_ ids: [SessionID]) -> [EvictedSession] {
-        func row(_ table: RowTable, _ id: SessionID) -> [UInt8]? {
-            rows[RowKey(table: table.rawValue, major: id.rawValue, minor: 0)]
-        }
-        return ids.compactMap { id -> EvictedSession? in
-            if let wrong = damaged[id] { return wrong }
-            return row(.evictedSession, id).map {
-                EvictedSession(id, row: $0, tags: row(.evictedTags, id))
-            }
-        }
-    }
-
-    /// The command that restores sessions from this disk.
-    func restoration(of ids: [SessionID]) -> Command {
-        let sessions = evicted(Array(ids.prefix(EvictionCommand.maxSessions)))
-        return .eviction(.restore(sessions, readAt: Int64(mark.index.rawValue)))
-    }
-
-    /// A state in which a project's evicted sessions can be read.
-    func lending(to state: RoutingState, in project: ProjectID) -> RoutingState {
-        let rows = evicted(state.completed(in: project, limit: 1_000).filter(state.isEvicted))
-            .filter(state.isCurrent)
-        return state.borrowing(Dictionary(uniqueKeysWithValues: rows.map { ($0.id, $0) }))
     }
 }
 

@@ -10,10 +10,10 @@ extension Workload {
         message.file = FileOffer(
             kind: .photo, name: "a.jpg", mimeType: "image/jpeg", size: 300, holder: holder,
             incarnation: 1, key: 7)
-        if senderLevel >= .fourth, let file = message.file, cluster.chance.happens(permille: 400) {
+        if let file = message.file, cluster.chance.happens(permille: 400) {
             message.moreFiles = [file, file]
         }
-        return message.command(at: senderLevel)
+        return .send(message)
     }
 
     /// The next step in the life of a stored file: creation, content, use or deletion.

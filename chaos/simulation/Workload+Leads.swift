@@ -4,7 +4,7 @@ import Wire
 /// Fair shares, dedicated agents, head starts and transfers to pools.
 extension Workload {
     func actForLeads(_ project: ProjectID) throws {
-        guard let view, view.state.level >= .seventh, let known = view.state.project(project) else {
+        guard let view, let known = view.state.project(project) else {
             return
         }
         if known.settings.mode != .fairShare || cluster.chance.happens(permille: 20) {

@@ -21,7 +21,7 @@ extension Workload {
 
     /// One step.
     func actInMenu(_ project: ProjectID) throws {
-        guard let state = view?.state, state.level >= .fourth else { return }
+        guard let state = view?.state else { return }
         guard state.hasMenu(project) else {
             if cluster.chance.happens(permille: 200) { try publishMenu(project) }
             return
@@ -29,11 +29,11 @@ extension Workload {
         switch cluster.chance.number(0...199) {
         case 0..<40: try useMenu(project, state)
         // Only a leader's view can send. Most customers react at once.
-        case 40..<90: for _ in 0..<(cluster.ids.count + 1) / 2 { try send() }
+        case 40..<90: for _ in 0..<quorum { try send() }
         case 90..<96: try actForRatings(project)
         case 96..<110: try solve(project, state)
         case 110..<114: try beginNight(project, state)
-        case 114 where state.level >= .fifth:
+        case 114:
             // What the leader commits when the wallet rule blocks a step.
             let chat = Chat(project: project, user: user)
             try submit(.bot(.handOver(chat, HandoverRequest(.undelivered))))
@@ -55,7 +55,7 @@ extension Workload {
     }
 
     private func publishMenu(_ project: ProjectID) throws {
-        let hasChoices = view?.state.level ?? .first >= .fifth
+        let hasChoices = cluster.chance.happens(permille: 800)
         var buttons = ["more", "order", Self.personStep, "faq"].map {
             Menu.Button(Localized($0), step: $0)
         }

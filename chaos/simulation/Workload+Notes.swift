@@ -6,18 +6,13 @@ extension Workload {
     /// Reads a note from some node's disk, which may be behind. Then its author edits it while a
     /// colleague or the author deletes it, or only one of the two happens.
     func changeNote(in session: SessionID) throws {
-        guard let view, view.state.level >= .sixth, let member = cluster.members[view.node],
-            let count = view.state.session(session)?.historyCount
-        else { return }
-        member.disk.flush()
-        member.disk.settle()
-        let readAt = Int64(member.disk.mark.index.rawValue)
+        guard let view, let count = view.state.session(session)?.historyCount else { return }
+        simulated?.members[view.node]?.disk.flush()
+        simulated?.members[view.node]?.disk.settle()
+        let disk = cluster.rows(of: view.node)
         for ordinal in (0..<count).reversed() {
-            let key = SimulatedDisk.RowKey(
-                table: RowTable.history.rawValue, major: session.rawValue, minor: ordinal)
-            guard let row = member.disk.rows[key],
-                let note = NoteReference(
-                    try HistoryItem(value: row), at: ordinal, in: session, readAt: readAt)
+            guard let item = try disk.history(of: session, at: ordinal),
+                let note = NoteReference(item, at: ordinal, in: session, readAt: disk.writtenIndex)
             else { continue }
             let deleter = cluster.chance.pick([note.author, somebody])
             let edit = Command.changeNote(note, by: note.author, to: "corrected")

@@ -1,19 +1,18 @@
 import Routing
 import Wire
 
-/// Sales and refunds from agents, the API and Telegram, which share a few transaction IDs. Below
-/// feature level 4 the cluster refuses them.
+/// Sales and refunds from agents, the API and Telegram, which share a few transaction IDs.
 extension Workload {
     /// One step, from any node's possibly stale view.
     func actForOutcomes(_ project: ProjectID) throws {
-        guard let state = view?.state, state.level >= .fourth else { return }
+        guard let state = view?.state else { return }
         guard !state.outcomeTypes(of: project).types.isEmpty else {
             var types = OutcomeTypes(
                 OutcomeType.Kind.allCases.map {
                     OutcomeType(key: Text($0.word), name: Text($0.word), kind: $0)
                 })
             (types.payment, types.refund) = ("sale", "refund")
-            if state.level >= .fifth, let dollar = Currency("USD"), let euro = Currency("EUR") {
+            if let dollar = Currency("USD"), let euro = Currency("EUR") {
                 types.exchange = ExchangeRates(to: dollar, [try ExchangeRate(euro, decimal: "1.1")])
             }
             return try submit(.outcomes(.setTypes(project, by: agents[0], types)))
@@ -25,21 +24,19 @@ extension Workload {
         var entry = OutcomeEntry(
             isRefund ? "refund" : "sale", amount: Currency("EUR").flatMap { Money(units: 990, $0) },
             transactionID: Text("\(customer)-\(cluster.chance.number(1...3))"))
-        if isRefund, state.level >= .fifth { entry.refundID = Text("\(nextMessageID % 3)") }
+        if isRefund { entry.refundID = Text("\(nextMessageID % 3)") }
         // Another amount, or another customer's order, is accepted only after a void.
-        if state.level >= .fifth {
-            switch nextMessageID % 7 {
-            case 0: entry.amount = Currency("EUR").flatMap { Money(units: 490, $0) }
-            case 1: entry.transactionID = "1-1"
-            // A refund must be in its sale's currency, and a lead must not block its order's sale.
-            case 2: entry.amount = Currency("USD").flatMap { Money(units: 990, $0) }
-            case 3 where !isRefund: entry.type = "lead"
-            default: break
-            }
+        switch nextMessageID % 7 {
+        case 0: entry.amount = Currency("EUR").flatMap { Money(units: 490, $0) }
+        case 1: entry.transactionID = "1-1"
+        // A refund must be in its sale's currency, and a lead must not block its order's sale.
+        case 2: entry.amount = Currency("USD").flatMap { Money(units: 990, $0) }
+        case 3 where !isRefund: entry.type = "lead"
+        default: break
         }
         let session = state.latestSession(project: project, user: customer)
         // Just before the latest session, so that the credit needs earlier ones, evicted or not.
-        if state.level >= .sixth, nextMessageID % 2 == 0 {
+        if nextMessageID % 2 == 0 {
             entry.happenedAt = session.flatMap(state.session)?.openedAt
                 .adding(milliseconds: -(nextMessageID % 5) * 1000)
         }

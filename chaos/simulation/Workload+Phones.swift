@@ -1,7 +1,7 @@
 import Routing
 import Wire
 
-/// Agents on their phones. Below feature level 4 the cluster refuses these commands.
+/// Agents on their phones.
 extension Workload {
     /// An agent leaves the console for their phone, opens a session there, or loses the device.
     func actOnPhone(_ project: ProjectID) throws {
@@ -29,7 +29,7 @@ extension Workload {
             try submit(
                 .closeConnections(node: 1, incarnation: 5, leaving.map { UInt64($0.rawValue) }))
         case 9...12: try message(project)
-        case 13...14 where view.state.level >= .fifth: try loseSignal(agent, in: project)
+        case 13...14: try loseSignal(agent, in: project)
         default:
             let unopened = view.state.openSessions(of: agent).last {
                 view.state.opening(of: view.state.session($0)!).isAwaited
@@ -42,9 +42,8 @@ extension Workload {
     /// The agents who have a console open: all but those who are absent or on their phones.
     var agentsAtConsoles: [AgentID] {
         let agents = agents.filter { !absentAgents.contains($0) }
-        guard cluster.faults.phones > 0, let view,
-            let time = cluster.members[view.node]?.process?.status.logTime
-        else { return agents }
+        guard cluster.faults.phones > 0, let view else { return agents }
+        let time = view.time
         return agents.filter { view.state.phoneUntil(of: $0, at: time) == nil }
     }
 }

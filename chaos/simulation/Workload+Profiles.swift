@@ -1,7 +1,7 @@
 import Routing
 import Wire
 
-/// Customer profiles and routing by customer. Below feature level 4 the cluster refuses them.
+/// Customer profiles and routing by customer.
 extension Workload {
     /// A manager changes the schema or the preference for previous agents, or a profile changes.
     func editProfile(_ project: ProjectID) throws {
@@ -33,7 +33,7 @@ extension Workload {
         }
         let customer = cluster.chance.happens(permille: 200) ? Self.forgettable : user
         let chat = Chat(project: project, user: customer)
-        if view.state.level >= .fifth, !change.replacesTags,
+        if !change.replacesTags,
             let id = view.state.latestSession(project: project, user: customer)
         {
             let profile = view.state.profile(of: chat)
@@ -42,12 +42,12 @@ extension Workload {
                 return try submit(.profile(.purge([id])))
             }
         }
-        if view.state.level >= .fifth, cluster.chance.happens(permille: 300) {
+        if cluster.chance.happens(permille: 300) {
             var row = ImportedCustomer(user: customer)
             (row.name, row.language) = ("Imported", cluster.chance.pick(["", "de"]))
             (row.tags, row.values) = (change.addTags, change.values.filter { !$0.text.isEmpty })
             row.isUnsubscribed = cluster.chance.happens(permille: 200)
-            if view.state.level >= .sixth, row.language.isEmpty {
+            if row.language.isEmpty {
                 row.activeAt = LogTime(milliseconds: customer.rawValue)
                 row.checkedIndex = view.state.lastErasure
             }

@@ -10,7 +10,7 @@ extension Workload {
 
     /// One step.
     func actForProgram(_ project: ProjectID) throws {
-        guard let view, view.state.level >= .fourth else { return }
+        guard let view else { return }
         let state = view.state
         guard state.hasProgram(project) else {
             if cluster.chance.happens(permille: 200) { try setProgram(project, true, state) }
@@ -25,10 +25,7 @@ extension Workload {
         case 62..<67: try takeFromBot(chat, state)
         case 67..<72: try takeChatBack(project, state)
         case 72..<95: try giveChatBack(project, state)
-        case 95..<99:
-            if let time = cluster.members[view.node]?.process?.status.logTime {
-                try doLeadersWork(project, state, at: time)
-            }
+        case 95..<99: try doLeadersWork(project, state, at: view.time)
         default: try setProgram(project, cluster.chance.happens(permille: 500), state)
         }
     }
@@ -41,17 +38,16 @@ extension Workload {
     ) throws {
         var update = update
         let isPrivate = update.chat?.user.isOfConnectedChat != true
-        if cluster.oracle.menu != nil, isPrivate {
-            update.reading = view?.state.menuReading(of: update)
-        }
-        guard cluster.oracle.program != nil || (cluster.oracle.menu != nil && isPrivate) else {
-            return try submit(.update(update), completion)
-        }
+        let (hasMenu, hasProgram) = (
+            cluster.faults.menus > 0 && isPrivate, cluster.faults.program > 0
+        )
+        if hasMenu { update.reading = view?.state.menuReading(of: update) }
+        guard hasMenu || hasProgram else { return try submit(.update(update), completion) }
         // Each `view` is another node's, but one node receives the update.
-        if cluster.oracle.program != nil, let state = view?.state,
+        if hasProgram, let state = view?.state,
             state.project(update.project)?.settings.botProgram.enabled == true
         {
-            if case .callback = update.content, state.level >= .fifth {
+            if case .callback = update.content {
                 update.presser = .customer(name: "Presser", username: "", language: "de")
             }
             let asks = isPrivate ? state.handoverCause(of: update) : nil
@@ -164,7 +160,7 @@ extension Workload {
         // The sender has one update of each queue in flight.
         let heads = program.backlog.queues.compactMap { program.backlog.next(in: $0, after: 0)?.id }
         let fails = cluster.chance.happens(permille: 500)
-        if fails, state.level >= .fifth { try submit(.program(.failDeliveries(project, heads))) }
+        if fails { try submit(.program(.failDeliveries(project, heads))) }
         try submit(
             .program(
                 .finishDeliveries(
@@ -196,11 +192,10 @@ extension Workload {
             let usage = BotUsage(project: chat.project, node: 1, calls: 3, isWaiting: false)
             try submit(.botCall(.report(usage)))
         default:
-            let action = cluster.chance.pick(
-                BotMessage.Action.allCases.filter { $0 != .refused || state.level >= .fifth })
+            let action = cluster.chance.pick(BotMessage.Action.allCases)
             var message = BotMessage(action, messageID: 1, kind: "text", text: "menu")
             // A stale view's time makes an edit arrive behind a newer one.
-            if action == .edited, state.level >= .fifth { message.editedAt = state.entryTime }
+            if action == .edited { message.editedAt = state.entryTime }
             try submit(.botCall(.record(chat, message)))
         }
     }
@@ -222,7 +217,7 @@ extension Workload {
 
     /// The program takes back a waiting chat, whatever has happened since its node looked.
     private func takeChatBack(_ project: ProjectID, _ state: RoutingState) throws {
-        guard state.level >= .fifth,
+        guard
             let session = state.waiting(in: project, limit: 20).compactMap(state.session)
                 .first(where: { state.objection(toTakingBack: $0) == nil })
         else { return try giveChatBack(project, state) }

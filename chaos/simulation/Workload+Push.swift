@@ -6,7 +6,7 @@ import Wire
 extension Workload {
     /// One step.
     func actForPush(_ project: ProjectID) throws {
-        guard let state = view?.state, state.level >= .fourth,
+        guard let state = view?.state,
             var settings = state.project(project)?.settings
         else { return }
         guard settings.pushNotifications else {
@@ -19,7 +19,7 @@ extension Workload {
         case (0, _): try submit(.push(.setKey(sealed: [1], replacing: [])))
         case (1, let device?): try submit(.push(.remove(device.id, by: somebody)))
         case (2, let device?): try submit(.push(.test(device.id, by: device.agent)))
-        case (3, let device?) where state.level >= .fifth:
+        case (3, let device?):
             try loseSignal(device.agent, in: project)
         case (3...6, let device?):
             try submit(.closeConnections(node: 1, incarnation: 5, [UInt64(device.agent.rawValue)]))

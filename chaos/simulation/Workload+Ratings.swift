@@ -6,7 +6,7 @@ import Wire
 extension Workload {
     /// One step.
     func actForRatings(_ project: ProjectID) throws {
-        guard let state = view?.state, state.level >= .fourth,
+        guard let state = view?.state,
             var settings = state.project(project)?.settings
         else { return }
         guard settings.ratings.enabled else {

@@ -7,9 +7,8 @@ extension Workload {
     /// One step: set the period, open or complete a session, or do what the leader's job does, from
     /// any node's possibly stale view.
     func expire(_ project: ProjectID) throws {
-        guard let view, var settings = view.state.project(project)?.settings,
-            let member = cluster.members[view.node], let time = member.process?.status.logTime
-        else { return }
+        guard let view, var settings = view.state.project(project)?.settings else { return }
+        let (disk, time) = (cluster.rows(of: view.node), view.time)
         guard settings.sessionRetentionMilliseconds != nil else {
             settings.sessionRetentionMilliseconds = cluster.chance.pick([1, 500])
             return try submit(.updateProject(project, by: agents[0], settings))
@@ -17,12 +16,12 @@ extension Workload {
         if let (session, count) = view.state.tombstones.first {
             let from = cluster.chance.happens(permille: 700) ? 0 : count / 2
             let items = try (from..<count).compactMap {
-                try member.disk.history(of: session, at: $0)
+                try disk.history(of: session, at: $0)
             }
             return try submit(
                 .retention(.purgeHistories([HistoryPurge(session, from: from, items: items)])))
         }
-        let state = member.disk.lending(to: view.state, in: project)
+        let state = disk.lending(to: view.state, in: project)
         if let id = state.sessionsToDetach(in: project, at: time).first(where: {
             state.session($0)?.user == Self.forgettable
         }) {
@@ -36,7 +35,7 @@ extension Workload {
         if !expired.isEmpty, state.keepsTotals(of: project),
             cluster.chance.happens(permille: 800)
         {
-            return try submit(fold(expired, in: project, at: time, state, member.disk))
+            return try submit(fold(expired, in: project, at: time, state, disk))
         }
         if !expired.isEmpty { return try submit(.retention(.expireSessions(expired, at: time))) }
         guard let id = state.latestSession(project: project, user: Self.forgettable),
@@ -49,7 +48,7 @@ extension Workload {
     /// disk may lag behind the state.
     private func fold(
         _ ids: [SessionID], in project: ProjectID, at time: LogTime, _ state: RoutingState,
-        _ disk: SimulatedDisk
+        _ disk: any StoredRows
     ) throws -> Command {
         let expiry = state.expiry(of: ids, in: project, at: time).expiry
         var draft = TotalsDraft()

@@ -1,8 +1,7 @@
 import Routing
 import Wire
 
-/// What managers of a simulated desk do to its rules. Before the level that knows them the cluster
-/// refuses it, and nothing enters the log.
+/// Managers who change the project's rules.
 extension Workload {
     private static let tags: [Text] = ["lang:de", "lang:en", "billing"]
 
@@ -47,20 +46,14 @@ extension Workload {
             settings.timers.firstReplyMilliseconds = cluster.chance.pick(spans)
             settings.timers.goneMilliseconds = cluster.chance.pick(spans)
             settings.timers.completeMilliseconds = cluster.chance.pick(spans)
-            if view.state.level >= .fourth {
-                settings.replyTargetMilliseconds = cluster.chance.pick(spans)
-            }
-            if view.state.level >= .fifth {
-                settings.optionalFeatures = settings.optionalFeatures.isEmpty ? [.menu] : []
-            }
-            if view.state.level >= .seventh {
-                settings.reassignWhenAway = settings.timers.goneMilliseconds == 1_000
-                settings.reassignOverdue = settings.replyTargetMilliseconds == 1_000
-            }
+            settings.replyTargetMilliseconds = cluster.chance.pick(spans)
+            settings.optionalFeatures = settings.optionalFeatures.isEmpty ? [.menu] : []
+            settings.reassignWhenAway = settings.timers.goneMilliseconds == 1_000
+            settings.reassignOverdue = settings.replyTargetMilliseconds == 1_000
             try submit(.updateProject(project, by: agents[0], settings))
         case 1:
             settings.hours = cluster.chance.happens(permille: 500) ? Self.hours : nil
-            if view.state.level >= .fourth { settings.botID = settings.hours.map { _ in 7 } }
+            settings.botID = settings.hours.map { _ in 7 }
             try submit(.updateProject(project, by: agents[0], settings))
         case 2:
             guard let latest = view.state.sessions(in: project, limit: 1).first,
@@ -74,7 +67,7 @@ extension Workload {
                     OpenTimes(
                         spans: [.init(from: opened, to: closing)],
                         end: closing.adding(milliseconds: 3_000),
-                        edition: view.state.level >= .fourth ? edition : nil)))
+                        edition: edition)))
         default:
             let user = user
             let isBarred = cluster.chance.happens(permille: 400)
@@ -82,7 +75,7 @@ extension Workload {
             let seen = view.state.latestSession(project: project, user: user)
                 .flatMap { isBarred ? view.state.session($0)?.version : nil }
             let owner = view.state.latestSession(project: project, user: user)
-                .flatMap { view.state.level >= .sixth ? view.state.session($0)?.owner : nil }
+                .flatMap { view.state.session($0)?.owner }
             try submit(.bar(user, of: project, by: owner ?? agents[0], isBarred, version: seen))
         }
     }

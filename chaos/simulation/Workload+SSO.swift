@@ -17,12 +17,12 @@ extension Workload {
     /// One company sign-in, one result of a check, or one change by the administrator. The people
     /// have accounts of their own, so the other agents stay able to serve the customers.
     func useCompanySignIn(_ project: ProjectID) throws {
-        guard let state = view?.state, state.level >= .fifth else { return }
-        let choice = cluster.chance.number(0...(state.level >= .sixth ? 16 : 11))
+        guard let state = view?.state else { return }
+        let choice = cluster.chance.number(0...16)
         guard state.ssoSettings.provider != nil, choice > 0 else {
             var settings = SSOSettings()
             settings.provider = state.ssoSettings.provider == nil ? Self.provider : nil
-            if state.level >= .sixth, settings.provider != nil {
+            if settings.provider != nil {
                 settings.rules = [SSORule(value: "v", grant: SSOGrant(.view, in: project))]
             }
             return try submit(.sso(.configure(settings, by: agents[0])))

@@ -28,7 +28,7 @@ extension Workload {
 
     private func reopen(_ project: ProjectID) throws {
         guard let view, let id = view.state.completed(in: project, limit: 5).last,
-            let session = cluster.members[view.node]?.disk.lending(to: view.state, in: project)
+            let session = cluster.rows(of: view.node).lending(to: view.state, in: project)
                 .session(id)
         else { return }
         try submit(.reopen(id, by: somebody, version: session.version))
@@ -77,13 +77,13 @@ extension Workload {
             message.quote = SentMessage(ordinal: 0, messageID: 1, at: session.openedAt)
             message.topic = cluster.chance.pick([nil, 0, 7])
         }
-        try submit(message.command(at: senderLevel))
+        try submit(.send(message))
     }
 
     private func judge(_ project: ProjectID) throws {
         let actions = ModerationRule.Action.allCases
         let rules = [ModerationRule("spam", .word, .both, cluster.chance.pick(actions))]
-        guard senderLevel >= .fourth, cluster.chance.happens(permille: 500) else {
+        guard cluster.chance.happens(permille: 500) else {
             return try submit(.moderation(.set(project, by: agents[0], rules)))
         }
         let wallets = WalletRule(action: cluster.chance.pick([nil, .block]), approved: ["T1"])
@@ -103,7 +103,7 @@ extension Workload {
         if let message = waiting.first {
             return try submit(.reviseQueued(message.id, by: message.agent, revision, nil))
         }
-        let disk = cluster.members[view.node]!.disk
+        let disk = cluster.rows(of: view.node)
         guard session.historyCount > 0 else { return }
         let ordinal = cluster.chance.number(0...session.historyCount - 1)
         guard let item = try disk.history(of: session.id, at: ordinal),
@@ -139,7 +139,7 @@ extension Workload {
                 ])
                 return try submit(.finishSending(message.id, epoch: epoch, result))
             case .failed, .uncertain:
-                let dismisses = view.state.level >= .fifth && cluster.chance.happens(permille: 300)
+                let dismisses = cluster.chance.happens(permille: 300)
                 return try submit(
                     dismisses
                         ? .undelivered(.dismiss(message.id, by: owner))
@@ -163,7 +163,7 @@ extension Workload {
         if cluster.chance.happens(permille: 300) {
             return try submit(.revokeToken(token.id, by: agents[0]))
         }
-        if view.state.level >= .fourth, number > 6 {
+        if number > 6 {
             // The new account is token-managed.
             let login = Text("managed\(number)")
             let account = Command.createAgent(
@@ -194,7 +194,7 @@ extension Workload {
     private func forget(_ project: ProjectID) throws {
         guard let view else { return }
         if let erasure = view.state.erasureUnderWay {
-            return try erase(erasure, view.state, cluster.members[view.node]!.disk)
+            return try erase(erasure, view.state, cluster.rows(of: view.node))
         }
         let last = view.state.lastErasure
         if last > 0, cluster.chance.happens(permille: 300) {
@@ -210,7 +210,7 @@ extension Workload {
 
     /// What the leader's node does: rows without their words, then the end. Some are too early.
     private func erase(
-        _ erasure: Erasure, _ state: RoutingState, _ disk: SimulatedDisk
+        _ erasure: Erasure, _ state: RoutingState, _ disk: any StoredRows
     ) throws {
         let recent = state.completed(in: erasure.project, limit: 100)
             .compactMap { state.session($0) }
@@ -232,21 +232,5 @@ extension Workload {
         let session = cluster.chance.pick(theirs)
         let items = try disk.history(of: session.id).map(\.withoutWords)
         try submit(.erasure(.eraseSession(erasure.id, session.id, from: 0, items)))
-    }
-}
-
-extension SimulatedDisk {
-    /// A session's history, as far as rows are written.
-    func history(of session: SessionID) throws -> [HistoryItem] {
-        var items: [HistoryItem] = []
-        while let item = try history(of: session, at: Int64(items.count)) { items.append(item) }
-        return items
-    }
-
-    /// A row of a session's history, as far as rows are written.
-    func history(of session: SessionID, at ordinal: Int64) throws -> HistoryItem? {
-        let key = RowKey(
-            table: RowTable.history.rawValue, major: session.rawValue, minor: ordinal)
-        return try rows[key].map { try HistoryItem(value: $0) }
     }
 }

@@ -1,13 +1,12 @@
 import Routing
 import Wire
 
-/// Snoozes and mentions. Below feature level 4 the cluster refuses them.
+/// Snoozes and mentions.
 extension Workload {
     /// An agent snoozes or wakes a session, mentions a colleague in it, or reads a mention.
     func snoozeOrMention() throws {
-        guard let view, let (session, owner) = owned(),
-            let time = cluster.members[view.node]?.process?.status.logTime
-        else { return }
+        guard let view, let (session, owner) = owned() else { return }
+        let time = view.time
         let (id, version) = (session.id, session.version)
         if cluster.chance.happens(permille: 300) {
             if let mention = view.state.unreadMentions(of: owner).first {

@@ -6,8 +6,8 @@ import Wire
 extension Workload {
     /// One step.
     func actForTranslation(_ project: ProjectID) throws {
-        guard let view, view.state.level >= .fourth, let disk = cluster.members[view.node]?.disk
-        else { return }
+        guard let view else { return }
+        let disk = cluster.rows(of: view.node)
         guard view.state.translates(project) else {
             var settings = TranslationSettings()
             (settings.isEnabled, settings.dailyCharacters) = (true, TranslationWatch.budget)
@@ -25,7 +25,7 @@ extension Workload {
             session.historyCount > 0, let stored = try disk.translations(in: session)
         else { return }
         let language: Text = cluster.chance.pick(["en", "zh"])
-        if state.level >= .fifth, cluster.chance.happens(permille: 100) {
+        if cluster.chance.happens(permille: 100) {
             let command: TranslationCommand =
                 language == "en"
                 ? .detectLanguage(language, of: session.id)
@@ -70,15 +70,13 @@ extension Workload {
     }
 }
 
-extension SimulatedDisk {
+extension StoredRows {
     /// The translations of a session; nil if this disk does not have all of them yet.
     fileprivate func translations(in session: Session) throws -> [TranslationItem]? {
         var found: [TranslationItem] = []
         for ordinal in 0..<session.translatedThrough {
-            let key = RowKey(
-                table: RowTable.history.rawValue, major: session.id.rawValue, minor: ordinal)
-            guard let row = rows[key] else { return nil }
-            if case .translation(let item) = try HistoryItem(value: row).what { found.append(item) }
+            guard let stored = try history(of: session.id, at: ordinal) else { return nil }
+            if case .translation(let item) = stored.what { found.append(item) }
         }
         return found
     }

@@ -15,7 +15,7 @@ extension Workload {
     /// One change to a second factor, or to an agent's own sign-ins.
     func secure() throws {
         let agent = somebody
-        guard let state = view?.state, state.level >= .third,
+        guard let state = view?.state,
             let cookie = state.signIns(of: agent).first.map({ Text($0.tokenHash) })
         else { return }
         twoFactor.counter += 1

@@ -3,8 +3,9 @@ import Replica
 import Routing
 import Wire
 
-/// Clients of a simulated cluster: an administrator who sets a project up, then customers, agents
-/// and a sender, all at once, each at any node; and what they were told.
+/// The generator of random commands, for the simulator and the unit tests. An administrator sets a
+/// project up, and then customers, agents and a sender act at once, each at any node. It also
+/// records the results that they got.
 final class Workload {
     /// A message that a customer sent, acknowledged or not. There are many, so the dictionary that
     /// grows with them has references.
@@ -26,7 +27,9 @@ final class Workload {
         case void
     }
 
-    let cluster: SimulatedCluster
+    unowned let cluster: any WorkloadHost
+    /// Nil in a unit test, which has no reads, request keys or evictions.
+    let simulated: SimulatedCluster?
     private(set) var project: ProjectID?
     private(set) var agents: [AgentID] = []
     private(set) var link: LinkID?
@@ -35,7 +38,7 @@ final class Workload {
     private var broken: Violation?
     /// What clients were told and must not have been.
     var violation: Violation? {
-        get { broken ?? keyed.violation }
+        get { broken ?? keyed?.violation }
         set { broken = newValue }
     }
     /// Agents created by login, and answers by their text.
@@ -59,15 +62,16 @@ final class Workload {
     /// The outcomes that a caller of the API was told of.
     var acknowledgedOutcomes: Set<OutcomeID> = []
     /// Requests with keys.
-    let keyed: KeyedRequests
+    let keyed: KeyedRequests?
     private let agentCount: Int
     private let mode: Mode
     /// The confirmations that the cluster has not heard of.
     private var unreported: [(id: OutboxID, epoch: UInt64, result: DeliveryResult)] = []
 
-    init(_ cluster: SimulatedCluster) {
+    init(_ cluster: any WorkloadHost) {
         self.cluster = cluster
-        keyed = KeyedRequests(cluster)
+        simulated = cluster as? SimulatedCluster
+        keyed = simulated.map(KeyedRequests.init)
         agentCount = Int(cluster.chance.number(1...5))
         mode = cluster.chance.pick([.roundRobin, .roundRobin, .onlineFirst])
     }
@@ -75,11 +79,17 @@ final class Workload {
     /// One more command of somebody.
     func act() throws {
         guard let project, link != nil else { return try setUp() }
-        if cluster.oracle.requests != nil, cluster.chance.happens(permille: 30) {
+        try act(in: project)
+    }
+
+    func act(in project: ProjectID) throws {
+        if simulated?.oracle.requests != nil, cluster.chance.happens(permille: 30) {
             return try raceCustomer()
         }
         let chats = cluster.faults.chats
-        if chats > 0, cluster.chance.happens(permille: chats) { return try actInChats(project) }
+        if chats > 0, project == self.project, cluster.chance.happens(permille: chats) {
+            return try actInChats(project)
+        }
         let program = cluster.faults.program
         if program > 0, cluster.chance.happens(permille: program) {
             return try actForProgram(project)
@@ -119,7 +129,7 @@ final class Workload {
         case 36..<38: try evict(project)
         case 38..<40: try snoozeOrMention()
         case 40..<45: try read()
-        case 45..<47 where senderLevel >= .sixth: try actAsIntegration(project)
+        case 45..<47: try actAsIntegration(project)
         case 45..<51: try repeatMessage()
         case 51: try configure(project)
         case 52..<64: try renew()
@@ -128,7 +138,7 @@ final class Workload {
         case 72..<75: try reply()
         case 75:
             let session = owned().flatMap { isKept($0.session) ? $0 : nil }
-            try keyed.ask(in: session, at: senderLevel)
+            try keyed?.ask(in: session)
         case 76: try repeatKeyed()
         case 77..<82: try complete()
         case 82..<85: try transfer()
@@ -148,20 +158,25 @@ final class Workload {
         }
     }
 
-    /// Puts a command to any running node.
+    /// Submits a command at the given node, or at a random one.
     func submit(
-        _ command: Command, _ completion: @escaping (Answer) -> Void = { _ in }
+        _ command: Command, at node: NodeID? = nil,
+        _ completion: @escaping (Answer) -> Void = { _ in }
     ) throws {
         _ = try cluster.submit(
-            command, at: cluster.chance.pick(cluster.ids), completion: completion)
+            command, at: node ?? cluster.chance.pick(cluster.ids), patience: 2_000,
+            completion: completion)
     }
+
+    /// The size of a majority, and so the number of views among which the leader's is likely.
+    var quorum: Int { (cluster.ids.count + 1) / 2 }
 
     // MARK: Setting up
 
-    func signIn(_ place: Int) -> Command {
+    func signIn(_ place: Int, idleMilliseconds: Int64 = 1 << 40) -> Command {
         .signIn(
             agents[place], tokenHash: Array(repeating: UInt8(33 + place), count: 32),
-            idleMilliseconds: 1 << 40, absoluteMilliseconds: 1 << 40,
+            idleMilliseconds: idleMilliseconds, absoluteMilliseconds: 1 << 40,
             details: twoFactor.enrolling.contains(agents[place])
                 ? SignInDetails(network: 1, hasSecondFactor: true) : nil)
     }
@@ -243,11 +258,9 @@ final class Workload {
                 link: link,
                 key: ClickKey(epoch: 7, sequence: UInt64(cluster.chance.number(1...40))),
                 clickedAt: LogTime(milliseconds: 1_800_000_000_000))
-        } else if let link, senderLevel >= .fourth, cluster.chance.happens(permille: 30) {
+        } else if let link, cluster.chance.happens(permille: 30) {
             var start = CodeStart(link: link, value: "ad__7", clickID: "7")
-            if senderLevel >= .fifth {
-                start.clickHash = UInt64(truncatingIfNeeded: link.rawValue << 8 | id % 4) | 1 << 62
-            }
+            start.clickHash = UInt64(truncatingIfNeeded: link.rawValue << 8 | id % 4) | 1 << 62
             message.start = .code(start)
         }
         let update = InboundUpdate(project: project, updateID: id, content: .message(message))
@@ -319,7 +332,7 @@ final class Workload {
                     key: ClickKey(epoch: 7, sequence: nextClick), link: link,
                     at: LogTime(milliseconds: 1_800_000_000_000), node: 1, flag: .human,
                     fingerprint: nextClick.isMultiple(of: 4) ? nextClick : 0))
-            if senderLevel >= .fourth, nextClick.isMultiple(of: 3) {
+            if nextClick.isMultiple(of: 3) {
                 clicks[clicks.count - 1].tracking = ClickTracking(hasOptedOut: true)
             }
             nextClick += cluster.chance.happens(permille: 200) ? 0 : 1
@@ -332,7 +345,7 @@ final class Workload {
     private func editLink(_ id: LinkID) throws {
         guard let link = view?.state.link(id) else { return }
         var terms = LinkTerms(addresses: cluster.chance.pick(LinkTerms.Addresses.allCases))
-        if terms.addresses == .dropped, view?.state.level ?? .first >= .seventh {
+        if terms.addresses == .dropped {
             terms.rules = [
                 .init(
                     name: "lang", value: "zh", project: link.settings.project, matchesLanguage: true
@@ -348,25 +361,17 @@ final class Workload {
     var somebody: AgentID { cluster.chance.pick(agents) }
 
     /// Any running node's state: what a console there would show.
-    var view: (node: NodeID, state: RoutingState)? {
-        let running = cluster.ids.compactMap { id in
-            cluster.members[id]?.process.map { (id, $0) }
-        }
-        guard !running.isEmpty else { return nil }
-        let (node, process) = cluster.chance.pick(running)
-        return (node, process.replica.state.routing)
-    }
+    var view: NodeView? { cluster.randomView() }
 
     private func renew() throws {
-        let levels = cluster.ids.compactMap {
-            cluster.members[$0]?.process?.replica.state.routing.level
-        }
         let leases = agentsAtConsoles.map { agent in
             var lease = Lease(
                 connection: UInt64(agent.rawValue), agent: agent,
                 isVisible: !cluster.chance.happens(permille: 100))
-            // A page that came back after its grace, where the cluster knows such words.
-            if !lease.isVisible, levels.contains(.second) { lease.hiddenMilliseconds = 90_000 }
+            // Some pages come back after their grace period.
+            if !lease.isVisible, cluster.chance.happens(permille: 300) {
+                lease.hiddenMilliseconds = 90_000
+            }
             return lease
         }
         try submit(.renewLeases(node: 1, incarnation: 5, leases))
@@ -419,18 +424,12 @@ final class Workload {
         session.user != Self.forgettable && session.chatKind == .bot
     }
 
-    /// The level at which a node encodes a message. It may not have applied a raise yet.
-    var senderLevel: FeatureLevel {
-        let level = view?.state.level ?? .first
-        return cluster.chance.happens(permille: 200) ? min(level, .third) : level
-    }
-
     private func reply() throws {
         guard let (session, owner) = owned(), isKept(session) else { return }
         let text = Text("answer \(texts.count)")
         texts[text] = .open
         let message = OutgoingMessage(session.id, by: owner, text: text)
-        try submit(message.command(at: senderLevel)) { [self] answer in
+        try submit(.send(message)) { [self] answer in
             texts[text] = fate(answer)
             if case .applied(_, .duplicate) = answer {
                 violation = Violation("\(text), a new one, was answered as a duplicate")
@@ -439,8 +438,11 @@ final class Workload {
     }
 
     private func repeatKeyed() throws {
-        if cluster.chance.happens(permille: 100) { return try keyed.misuse() }
-        try keyed.askAgain()
+        if cluster.chance.happens(permille: 100) {
+            try keyed?.misuse()
+        } else {
+            try keyed?.askAgain()
+        }
     }
 
     /// A new agent whose login nobody else has.
@@ -470,6 +472,7 @@ final class Workload {
 
     /// A read is never older than what somebody was told before.
     private func read() throws {
+        guard let cluster = simulated else { return }
         let known = cluster.oracle.answered
         let node = cluster.chance.pick(cluster.ids)
         _ = try cluster.read(at: node) { [self] answer in
@@ -483,7 +486,7 @@ final class Workload {
     }
     private func complete() throws {
         guard let (session, owner) = owned() else { return }
-        if let view, view.state.level >= .fifth, cluster.chance.happens(permille: 500) {
+        if cluster.chance.happens(permille: 500) {
             return try finishIfSeen(session, by: owner)
         }
         try submit(.complete(session.id, by: owner, version: session.version))
@@ -521,18 +524,12 @@ final class Workload {
     }
 
     func send() throws {
-        guard let view else { return }
-        let status = cluster.members[view.node]?.process?.status
-        guard let status, status.role == .leader, view.state.epoch == status.term.rawValue else {
-            return
-        }
+        guard let view, view.isSender else { return }
         let epoch = view.state.epoch
         try confirmLate(in: view.state)
-        let ready = nextMessages(in: view.state, at: status.logTime)
+        let ready = nextMessages(in: view.state, at: view.time)
         guard !ready.isEmpty else { return }
-        _ = try cluster.submit(
-            .startSending(ready.map(\.id), epoch: epoch), at: view.node
-        ) { [self] answer in
+        try submit(.startSending(ready.map(\.id), epoch: epoch), at: view.node) { [self] answer in
             guard case .applied = answer else { return }
             for message in ready { try? call(with: message, epoch: epoch) }
         }
@@ -560,12 +557,10 @@ final class Workload {
         let reactsFirst = reacts && cluster.chance.happens(permille: 300)
         let chat = Chat(project: message.project, user: message.chat)
         if reactsFirst { try react(in: chat) }
-        if case .retry = result, message.isProjectText, !message.entities.isEmpty, let view,
-            view.state.level >= .sixth
-        {
+        if case .retry = result, message.isProjectText, !message.entities.isEmpty {
             try submit(.sending(.dropFormatting(message.id)))
         }
-        if case .retry(let until, _) = result, senderLevel >= .seventh {
+        if case .retry(let until, _) = result {
             try reportLimit(of: message, until: until)
         }
         if isReported { try submit(.finishSending(message.id, epoch: epoch, result)) }
@@ -587,8 +582,8 @@ final class Workload {
     }
 
     /// Somebody writes about a session, or the desk's texts change.
-    private func paperwork(_ project: ProjectID) throws {
-        if let view, senderLevel >= .fourth, cluster.chance.happens(permille: 300) {
+    func paperwork(_ project: ProjectID) throws {
+        if let view, cluster.chance.happens(permille: 300) {
             if cluster.chance.happens(permille: 250) {
                 return try submit(segmenting(in: project, view.state))
             }
@@ -600,10 +595,8 @@ final class Workload {
             book.tags = ["vip"]
             book.welcome = "Welcome, {customer}"
             book.nobodyAvailable = "About {minutes} minutes"
-            if senderLevel >= .fifth {
-                book[.welcome] = Localized("Welcome, {customer|friend}")
-                    .with(entities: [[TextEntity(.bold, 9, 17)]])
-            }
+            book[.welcome] = Localized("Welcome, {customer|friend}")
+                .with(entities: [[TextEntity(.bold, 9, 17)]])
             return try submit(.setDeskBook(project, by: agents[0], book))
         }
         let command = cluster.chance.pick([

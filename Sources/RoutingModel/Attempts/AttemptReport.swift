@@ -49,12 +49,6 @@ public struct AttemptReport: Hashable, Sendable {
         self.milliseconds = milliseconds
     }
 
-    /// The report without the fields that a cluster at `level` cannot read.
-    public func limited(to level: FeatureLevel) -> AttemptReport {
-        level.has(.deliveryHistory)
-            ? self : .init(sequence: sequence, failures: failures, result: result)
-    }
-
     /// Whether the delivery ended without a request. Needs level 4.
     public var isSkipped: Bool { result.isSkipped(milliseconds: milliseconds) }
 

@@ -3,6 +3,7 @@ import Wire
 
 @testable import Routing
 @testable import RoutingModel
+@testable import Simulation
 
 @Suite struct SSOTests {
     private var world = World.newest
@@ -157,9 +158,12 @@ import Wire
 
     @Test(arguments: seeds(1...12))
     func `Random use keeps the state consistent, stored and replayable`(seed: UInt64) throws {
-        var random = RandomWorld(seed: 2 * seed)
-        (random.hasSSO, random.archives) = (true, seed.isMultiple(of: 3))
-        for _ in 0..<400 { random.step { world, _ in world.state.checkInvariants() } }
+        let random = try RandomWorld(seed: 2 * seed)
+        random.archives = seed.isMultiple(of: 3)
+        for _ in 0..<200 {
+            try random.workload.useCompanySignIn(random.projects[0])
+            try random.step { world, _ in world.state.checkInvariants() }
+        }
         #expect(try random.world.rebuilt() == random.world.state)
         var replay = World()
         for (time, command) in random.log {

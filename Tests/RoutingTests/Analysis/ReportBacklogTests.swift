@@ -5,21 +5,21 @@ import Testing
 
 /// After an orderly stop, reports.db reads only the rows that it had not read yet.
 struct ReportBacklogTests {
-    private var random = RandomWorld(seed: 1)
+    private let random: RandomWorld
     private let files: IndexedWorld
 
     init() throws {
-        files = try IndexedWorld()
+        (random, files) = (try RandomWorld(seed: 1), try IndexedWorld())
         try advance()
         try files.catchUp()
     }
 
-    private mutating func advance() throws {
-        for _ in 0..<150 { random.step() }
+    private func advance() throws {
+        for _ in 0..<150 { try random.step() }
         try files.write(random.world)
     }
 
-    @Test mutating func `A start compares no table, even after a start without a round`() throws {
+    @Test func `A start compares no table, even after a start without a round`() throws {
         try advance()
         try files.stopAndStart()
         try files.stopAndStart()
@@ -32,8 +32,7 @@ struct ReportBacklogTests {
         #expect(try files.sources() == rows)
     }
 
-    @Test mutating func `A state that has moved on since the stop is compared`() throws {
-        let files = files
+    @Test func `A state that has moved on since the stop is compared`() throws {
         try files.stopAndStart { try advance() }
         #expect(try files.stepsOfRound() >= ReportChange.tables.count)
     }

@@ -9,7 +9,7 @@ import Testing
 @Suite struct StatisticsIndexTests {
     @Test(.tags(.slow), arguments: seeds(1...8))
     func `Random work and faults leave the aggregates equal to a scan`(seed: UInt64) throws {
-        var random = RandomWorld(seed: seed)
+        let random = try RandomWorld(seed: seed)
         var dice = Dice(seed: seed)
         let files = try IndexedWorld(changeLimit: seed > 6 ? 3 : 1000)
         var moments: [Int64] = []
@@ -20,13 +20,13 @@ import Testing
                     let pause = Int64(dice.pick([900_000, 7_200_000, 90_000_000, 6_000_000_000]))
                     random.world.time = random.world.time.adding(milliseconds: pause)
                 }
-                random.step()
+                try random.step()
                 moments.append(random.world.time.milliseconds)
                 guard step.isMultiple(of: 20) else { continue }
                 try files.write(random.world)
                 try files.step()
             }
-            if round == 4, random.world.state.level >= .second {
+            if round == 4 {
                 erase(in: &random.world, by: random.agents[0])
             }
             world = random.world

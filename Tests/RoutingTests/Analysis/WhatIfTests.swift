@@ -3,6 +3,7 @@ import Wire
 
 @testable import Routing
 @testable import RoutingModel
+@testable import Simulation
 
 /// What-if: the rules as they were give the decisions that were made; other rules give what can be
 /// worked out by hand.
@@ -22,21 +23,21 @@ import Wire
     }
 
     private func expectSameDecisions(seed: UInt64, hasChats: Bool) throws {
-        var random = RandomWorld(seed: 40_000 + seed, hasBots: seed > 12)
-        random.hasTranslation = seed % 6 == 2
-        if seed % 4 == 2 { random.allowPhones() }
-        if hasChats { random.serveConnectedChats() }
-        for _ in 0..<Self.steps.warmUp { random.step() }
+        let random = try RandomWorld(seed: 40_000 + seed, hasBots: seed > 12)
+        if seed % 6 == 2 { random.faults.translation = 400 }
+        if seed % 4 == 2 { random.faults.phones = 400 }
+        if hasChats { try random.serveConnectedChats() }
+        for _ in 0..<Self.steps.warmUp { try random.step() }
         var tape = try Tape(after: random.world)
         let first = random.world.index
-        // The manual excepts sessions that are too old for the base, and replies that a low feature
-        // level refused. Of the long run's further worlds, those that can have either are left out.
+        // The manual excepts sessions that are too old for the base. Of the long run's further
+        // worlds, those that can have any are left out.
         let state = random.world.state
-        let isExact = state.level == .newest && tape.base.sessionCount == state.sessionCount
+        let isExact = tape.base.sessionCount == state.sessionCount
         guard Self.worlds.contains(seed) || isExact else { return }
-        for _ in 0..<Self.steps.before { random.step() }
+        for _ in 0..<Self.steps.before { try random.step() }
         let start = random.world.time.adding(milliseconds: 1)
-        for _ in 0..<Self.steps.stretch { random.step() }
+        for _ in 0..<Self.steps.stretch { try random.step() }
         tape.take(random.log, after: first)
         let made = Tape.decisions(of: random.log).filter { made in
             random.log[Int(made.index) - 1].0 >= start

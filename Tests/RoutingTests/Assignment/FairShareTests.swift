@@ -3,6 +3,7 @@ import Wire
 
 @testable import Routing
 @testable import RoutingModel
+@testable import Simulation
 
 /// The balances of the mode `fairShare`.
 @Suite struct FairShareTests {
@@ -201,11 +202,11 @@ import Wire
 
     @Test(arguments: seeds(1...24))
     func `Random worlds keep the queue's law, and a restart changes nothing`(seed: UInt64) throws {
-        var random = RandomWorld(seed: 9200 + 2 * seed, hasBots: seed % 3 == 0)
-        (random.hasLeads, random.archives) = (true, seed % 4 == 0)
-        if seed % 5 == 0 { random.allowPhones() }
+        let random = try RandomWorld(seed: 9200 + 2 * seed, hasBots: seed % 3 == 0)
+        (random.faults.leads, random.archives) = (350, seed % 4 == 0)
+        if seed % 5 == 0 { random.faults.phones = 400 }
         for step in 1...600 {
-            random.step { world, _ in #expect(world.state.overlooked().isEmpty) }
+            try random.step { world, _ in #expect(world.state.overlooked().isEmpty) }
             guard step % 50 == 0 else { continue }
             random.world.state.checkInvariants()
             #expect(try random.world.rebuilt() == random.world.state)

@@ -3,6 +3,7 @@ import Wire
 
 @testable import Routing
 @testable import RoutingModel
+@testable import Simulation
 
 /// A project that allows phones for an hour, with two minutes to open a session.
 private struct Team {
@@ -349,11 +350,11 @@ private struct Team {
 
     @Test(arguments: seeds(1...(isLongRun ? 400 : 30)))
     func `Invariants hold in random worlds, and rows rebuild the state`(seed: UInt64) throws {
-        var random = RandomWorld(seed: 37_000 + 2 * seed, hasBots: seed % 7 == 0)
+        let random = try RandomWorld(seed: 37_000 + 2 * seed, hasBots: seed % 7 == 0)
         random.archives = seed % 3 == 0
-        random.allowPhones()
+        random.faults.phones = 400
         for step in 1...200 {
-            random.step { world, _ in world.state.checkInvariants() }
+            try random.step { world, _ in world.state.checkInvariants() }
             #expect(random.world.state.overlooked().isEmpty)
             if step % 50 == 0 { #expect(try random.world.rebuilt() == random.world.state) }
         }

@@ -6,10 +6,10 @@ import Wire
 
 @Suite struct QueueLawTests {
     @Test(arguments: seeds(1...300))
-    func `After due deadlines no session waits while it has a candidate`(seed: UInt64) {
-        var random = RandomWorld(seed: seed)
+    func `After due deadlines no session waits while it has a candidate`(seed: UInt64) throws {
+        let random = try RandomWorld(seed: seed)
         for _ in 0..<60 {
-            random.step()
+            try random.step()
             random.world.state.checkInvariants()
             let overlooked = random.world.state.overlooked()
             #expect(overlooked.isEmpty, "seed \(seed) at \(random.world.index)")
@@ -61,9 +61,9 @@ import Wire
     func `A state rebuilt from rows equals the one that wrote them, and goes on alike`(
         seed: UInt64
     ) throws {
-        var random = RandomWorld(seed: 5000 + seed)
+        let random = try RandomWorld(seed: 5000 + seed)
         for round in 0..<6 {
-            for _ in 0..<25 { random.step() }
+            for _ in 0..<25 { try random.step() }
             let twin = try random.world.rebuilt()
             #expect(twin == random.world.state, "seed \(seed), round \(round)")
             guard twin == random.world.state else { return }

@@ -3,6 +3,7 @@ import Wire
 
 @testable import Routing
 @testable import RoutingModel
+@testable import Simulation
 
 /// Why a session waits: each single change that is named releases it when it is made.
 @Suite struct WhyNowTests {
@@ -236,11 +237,11 @@ import Wire
     @Test(arguments: seeds(1...80))
     func `In random worlds each change that is named releases the session that waits alone`(
         seed: UInt64
-    ) {
-        var random = RandomWorld(seed: 2 * seed)
-        if seed % 4 == 0 { random.allowPhones() }
+    ) throws {
+        let random = try RandomWorld(seed: 2 * seed)
+        if seed % 4 == 0 { random.faults.phones = 400 }
         for _ in 0..<80 {
-            random.step()
+            try random.step()
             let world = random.world
             // A session whose time is up waits too, although it still has its agent.
             guard world.state.rooms.allSatisfy(\.timers.late.isEmpty) else { continue }

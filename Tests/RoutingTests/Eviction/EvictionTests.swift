@@ -3,6 +3,7 @@ import Wire
 
 @testable import Routing
 @testable import RoutingModel
+@testable import Simulation
 
 extension World {
     /// The stored rows of an evicted session.
@@ -70,12 +71,12 @@ extension World {
 
     @Test(arguments: seeds(0..<(isLongRun ? 150 : 60)))
     func `Eviction changes no outcome, row, event or list of a random world`(seed: UInt64) throws {
-        var random = RandomWorld(seed: 700_000 + 2 * seed, hasBots: seed % 5 == 0)
-        random.hasTranslation = seed % 5 == 2
+        let random = try RandomWorld(seed: 700_000 + 2 * seed, hasBots: seed % 5 == 0)
+        if seed % 5 == 2 { random.faults.translation = 400 }
         random.archives = seed.isMultiple(of: 3)
-        random.hasMenus = seed % 10 == 1
-        if seed % 10 == 3 { random.serveConnectedChats() }
-        for _ in 0..<250 { random.step() }
+        if seed % 10 == 1 { random.faults.menus = 700 }
+        if seed % 10 == 3 { try random.serveConnectedChats() }
+        for _ in 0..<250 { try random.step() }
         var (plain, evicting, dice) = (World(), World(), Dice(seed: seed))
         for (time, command) in random.log {
             if dice.once(in: 3) { evicting.insert(.evict(evicting.evictable)) }

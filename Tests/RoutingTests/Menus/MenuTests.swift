@@ -3,6 +3,7 @@ import Wire
 
 @testable import Routing
 @testable import RoutingModel
+@testable import Simulation
 
 /// A customer's way through a menu ends with a person or an answer, whatever happens.
 @Suite struct MenuTests {
@@ -289,13 +290,13 @@ import Wire
     func `Random traffic keeps the invariants, and a what-if replays it exactly`() throws {
         var causes: Set<HandoverCause> = []
         for seed in 0..<16 as Range<UInt64> {
-            var random = RandomWorld(seed: 35_000 + 2 * seed, hasBots: seed % 4 == 3)
-            random.hasMenus = true
-            for _ in 0..<100 { random.step() }
+            let random = try RandomWorld(seed: 35_000 + 2 * seed, hasBots: seed % 4 == 3)
+            random.faults.menus = 700
+            for _ in 0..<100 { try random.step() }
             var tape = try Tape(after: random.world)
             let (first, start) = (random.world.index, random.world.time)
             for _ in 0..<300 {
-                random.step { world, _ in
+                try random.step { world, _ in
                     world.state.checkMenus()
                     for case .handedOver(_, let cause) in world.applied.events {
                         causes.insert(cause)

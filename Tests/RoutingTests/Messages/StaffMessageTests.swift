@@ -3,6 +3,7 @@ import Wire
 
 @testable import Routing
 @testable import RoutingModel
+@testable import Simulation
 
 /// Authors, messages of staff and deletions in Business chats and groups.
 @Suite struct StaffMessageTests {
@@ -309,21 +310,12 @@ import Wire
 
     @Test(.tags(.slow), arguments: seeds(1...8))
     func `The state stays consistent, whatever is written in connected chats`(seed: UInt64) throws {
-        var random = RandomWorld(seed: 52_000 + 2 * seed, hasBots: seed > 6)
-        if seed == 1 { random.allowPhones() }
-        random.serveConnectedChats()
-        // A customer who has not written within an hour is dropped.
-        for (number, (chat, kind)) in zip(Int64(1)..., random.connectedCustomers) {
-            let message = InboundMessage(in: kind, from: chat.user, by: nil, number: 1, "hello")
-            let update = InboundUpdate(
-                project: chat.project, updateID: 1_900 + number, content: .message(message))
-            random.commit(.program(.update(update, asks: nil, nil)))
-        }
-        for _ in 0..<200 { random.step { world, _ in world.state.checkInvariants() } }
+        let random = try RandomWorld(seed: 52_000 + 2 * seed, hasBots: seed > 6)
+        if seed == 1 { random.faults.phones = 400 }
+        try random.serveConnectedChats()
+        for _ in 0..<200 { try random.step { world, _ in world.state.checkInvariants() } }
         #expect(try random.world.rebuilt() == random.world.state)
-        let kinds = random.world.state.sessions.sortedKeys.map {
-            random.world.state.session($0)!.chatKind
-        }
+        let kinds = random.log.compactMap { $1.inboundUpdate?.extras?.chatKind }
         #expect(kinds.contains(.business) && kinds.contains(.group))
     }
 }

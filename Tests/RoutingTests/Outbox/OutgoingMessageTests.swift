@@ -55,8 +55,8 @@ import Wire
     func `Send and the older command write the same rows`(shape: Shape) throws {
         var (new, old) = (Desk(at: .fourth), Desk(at: .fourth))
         let message = new.message(shape)
-        let (send, legacy) = (message.command(at: .fourth), message.command(at: .third))
-        #expect(send == .send(message) && legacy.level <= .third)
+        let (send, legacy) = (Command.send(message), message.legacyCommand(at: .third))
+        #expect(legacy.level <= .third)
         let id = OutboxID(new.world.done(send))
         #expect(old.world.done(legacy) == id.rawValue)
         #expect(new.world.digest.value == old.world.digest.value)
@@ -72,7 +72,8 @@ import Wire
         shape: Shape, level: FeatureLevel
     ) throws {
         var desk = Desk(at: level)
-        let command = desk.message(shape).command(at: level)
+        let message = desk.message(shape)
+        let command = level == .fourth ? .send(message) : message.legacyCommand(at: level)
         var writer = ByteWriter()
         command.encode(into: &writer)
         var reader = ByteReader(writer.bytes)
@@ -88,8 +89,8 @@ import Wire
     @Test func `A file keeps its quote, which needs level 4`() throws {
         var (new, old) = (Desk(at: .fourth), Desk(at: .third))
         let message = new.message([.file, .quote, .topic])
-        #expect(old.world.apply(message.command(at: .third)) == .refused(.needsLevel(.fourth)))
-        let id = OutboxID(new.world.done(message.command(at: .fourth)))
+        #expect(old.world.apply(.send(message)) == .refused(.needsLevel(.fourth)))
+        let id = OutboxID(new.world.done(.send(message)))
         let item = try #require(new.world.state.outbox(id)).historyItem
         guard case .outbound(let stored) = try HistoryItem(value: item.encoded()).what else {
             throw CancellationError()

@@ -3,6 +3,7 @@ import Wire
 
 @testable import Routing
 @testable import RoutingModel
+@testable import Simulation
 
 extension World {
     /// Does what the leader's node does for erasures under way, from the rows.
@@ -373,11 +374,11 @@ extension World {
 
     @Test(arguments: seeds(1...10))
     func `Whenever customers are erased, the rows rebuild the state`(seed: UInt64) throws {
-        var random = RandomWorld(seed: 60_000 + 2 * seed, hasBots: seed > 6)
-        random.hasTranslation = seed % 4 == 1
-        random.hasMenus = seed % 4 == 1
+        let random = try RandomWorld(seed: 60_000 + 2 * seed, hasBots: seed > 6)
+        if seed % 4 == 1 { random.faults.translation = 400 }
+        if seed % 4 == 1 { random.faults.menus = 700 }
         for _ in 0..<8 {
-            for _ in 0..<40 { random.step() }
+            for _ in 0..<40 { try random.step() }
             guard let last = random.world.state.sessions.sortedKeys.last else { continue }
             let session = random.world.state.session(last)!
             random.commit(

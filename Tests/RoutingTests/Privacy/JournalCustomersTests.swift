@@ -8,10 +8,10 @@ import Wire
 @Suite struct JournalCustomersTests {
     @Test(arguments: seeds(1...6))
     func `A replay under aliases makes the same decisions`(seed: UInt64) throws {
-        var random = RandomWorld(seed: 41_000 + seed, hasBots: seed > 3)
-        for _ in 0..<60 { random.step() }
+        let random = try RandomWorld(seed: 41_000 + seed, hasBots: seed > 3)
+        for _ in 0..<60 { try random.step() }
         let (rows, first) = (try Tape.rows(of: random.world), random.world.index)
-        for _ in 0..<100 { random.step() }
+        for _ in 0..<100 { try random.step() }
         let alias: CustomerReplacement = { chat, _ in
             chat.user.isOfTelegram ? ErasureID(chat.user.rawValue).journalAlias : chat.user
         }

@@ -50,13 +50,13 @@ import Testing
 
     @Test(arguments: seeds(1...6))
     func `Reports read the same after retention, and after a rebuild`(seed: UInt64) throws {
-        var random = RandomWorld(seed: seed * 2)
+        let random = try RandomWorld(seed: seed * 2)
         let start = KeptTotals.quarter(of: random.world.time.milliseconds) * Self.quarter
         for step in 1...600 {
             if step.isMultiple(of: 100) {
                 random.world.time = random.world.time.adding(milliseconds: 700_000)
             }
-            random.step()
+            try random.step()
         }
         var world = random.world
         let files = try IndexedWorld()

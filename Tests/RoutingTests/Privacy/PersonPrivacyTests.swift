@@ -3,6 +3,7 @@ import Wire
 
 @testable import Routing
 @testable import RoutingModel
+@testable import Simulation
 
 /// Blocks, erasure and retention cover a person across private chats, Business chats and groups.
 @Suite struct PersonPrivacyTests {
@@ -362,15 +363,14 @@ import Wire
 
     @Test(arguments: seeds(1...4))
     func `Whoever is blocked or erased, the rows rebuild the state`(seed: UInt64) throws {
-        var random = RandomWorld(seed: 61_000 + 2 * seed, hasBots: seed > 2)
-        random.commit(.raiseLevel(to: .newest))
-        random.serveConnectedChats()
+        let random = try RandomWorld(seed: 61_000 + 2 * seed, hasBots: seed > 2)
+        try random.serveConnectedChats()
         let (project, chief) = (random.projects[0], random.agents[0])
-        let people = [1, 2, 900, 5_000_000_001, 5_000_000_002].map { TelegramID($0) }
-        let users = people + random.connectedCustomers.map { $0.0.user }
+        let people = [1, 2, 900, 201, 202].map { TelegramID($0) }
+        let users = people + random.connectedCustomers
         for round in 0..<8 {
-            for _ in 0..<30 { random.step() }
-            let (barred, erased) = (random.dice.pick(users), random.dice.pick(users))
+            for _ in 0..<30 { try random.step() }
+            let (barred, erased) = (random.chance.pick(users), random.chance.pick(users))
             random.commit(.bar(barred, of: project, by: chief, round % 3 != 0))
             random.commit(.erasure(.eraseCustomer(erased, of: project, by: chief)))
             try random.world.checkRestart()

@@ -3,6 +3,7 @@ import Wire
 
 @testable import Routing
 @testable import RoutingModel
+@testable import Simulation
 
 /// Deleting completed sessions at the end of their retention period.
 @Suite struct SessionRetentionTests {
@@ -150,26 +151,26 @@ import Wire
 
     @Test(arguments: seeds(1...20))
     func `Whenever sessions are deleted, the rows rebuild the state`(seed: UInt64) throws {
-        var random = RandomWorld(seed: 70_000 + seed, hasBots: seed > 12)
-        random.hasTranslation = seed % 6 == 2
-        random.hasMenus = seed % 8 == 2
-        for _ in 0..<150 { random.step() }
+        let random = try RandomWorld(seed: 70_000 + seed, hasBots: seed > 12)
+        if seed % 6 == 2 { random.faults.translation = 400 }
+        if seed % 8 == 2 { random.faults.menus = 700 }
+        for _ in 0..<150 { try random.step() }
         random.commit(.raiseLevel(to: .newest))
         for round in 0..<8 {
             for project in random.projects {
-                if random.dice.once(in: 2) {
-                    random.expire(in: project)
+                random.world.change(project) { $0.sessionRetentionMilliseconds = 1 }
+                if random.chance.happens(permille: 500) {
+                    random.commit(random.world.foldCommand(in: project))
                     continue
                 }
-                random.world.change(project) { $0.sessionRetentionMilliseconds = 1 }
                 let time = random.world.time
                 let ids = random.world.state.expiredSessions(in: project, at: time).sessions
                 random.commit(
-                    .retention(.expireSessions(ids.shuffled(using: &random.dice), at: time)))
+                    .retention(.expireSessions(ids.shuffled(using: &random.chance), at: time)))
             }
             try random.world.checkRestart()
             if round.isMultiple(of: 2) { try random.world.purgeAll() }
-            for _ in 0..<40 { random.step() }
+            for _ in 0..<40 { try random.step() }
         }
     }
 }

@@ -3,6 +3,7 @@ import Wire
 
 @testable import Routing
 @testable import RoutingModel
+@testable import Simulation
 
 /// Business accounts and client groups: requests, decisions, customers and upgrades.
 @Suite struct ConnectedChatTests {
@@ -407,13 +408,12 @@ import Wire
 
     @Test(arguments: seeds(1...8))
     func `Random changes of chats keep the invariants and survive a restart`(seed: UInt64) throws {
-        var random = RandomWorld(seed: 52_000 + 2 * seed)
-        random.serveConnectedChats()
+        let random = try RandomWorld(seed: 52_000 + 2 * seed)
+        try random.serveConnectedChats()
         random.archives = seed > 6
         for step in 0..<200 {
-            let change = random.changingConnectedChat()
-            random.commit(change)
-            random.step()
+            try random.workload.actInChats(random.projects[0])
+            try random.step()
             if step.isMultiple(of: 20) { try random.world.checkRestart() }
         }
     }

@@ -66,7 +66,8 @@ import Wire
             status: 204, milliseconds: 3)
         let refused = world.apply(.hooks(.finishDeliveries([HookReport(hook: hook, report)])))
         #expect(refused == .refused(.needsLevel(.fourth)))
-        world.done(.hooks(.finishDeliveries([HookReport(hook: hook, report.limited(to: .third))])))
+        let plain = AttemptReport(sequence: report.sequence, failures: 0, result: .delivered)
+        world.done(.hooks(.finishDeliveries([HookReport(hook: hook, plain)])))
         #expect(world.state.hook(hook)?.delivered == 1)
         #expect(!world.rows.keys.contains { $0.table == RowTable.hookDelivery.rawValue })
     }

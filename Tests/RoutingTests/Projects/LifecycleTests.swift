@@ -3,6 +3,7 @@ import Wire
 
 @testable import Routing
 @testable import RoutingModel
+@testable import Simulation
 
 /// Archiving, restoring and deleting projects, links and agents.
 @Suite struct LifecycleTests {
@@ -75,12 +76,12 @@ import Wire
 
     @Test(.tags(.slow), arguments: seeds(1...40))
     func `Invariants hold under random traffic`(seed: UInt64) throws {
-        var random = RandomWorld(seed: 80_000 + 2 * seed, hasBots: seed > 30)
-        random.hasTranslation = seed % 8 == 1
-        random.hasMenus = seed % 5 == 1
+        let random = try RandomWorld(seed: 80_000 + 2 * seed, hasBots: seed > 30)
+        if seed % 8 == 1 { random.faults.translation = 400 }
+        if seed % 5 == 1 { random.faults.menus = 700 }
         random.archives = true
         for step in 0..<600 {
-            random.step { world, _ in
+            try random.step { world, _ in
                 world.state.checkInvariants()
                 #expect(world.state.overlooked().isEmpty)
             }

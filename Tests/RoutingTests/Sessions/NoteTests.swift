@@ -3,6 +3,7 @@ import Wire
 
 @testable import Routing
 @testable import RoutingModel
+@testable import Simulation
 
 /// Private notes, team remarks and tags.
 @Suite struct NoteTests {
@@ -135,14 +136,10 @@ import Wire
 
     @Test(arguments: seeds(1...8))
     func `A random world with notes, tags and texts equals its rows`(seed: UInt64) throws {
-        var random = RandomWorld(seed: 500 + seed)
+        let random = try RandomWorld(seed: 500 + seed)
         for _ in 0..<60 {
-            random.step()
-            let command = random.paperwork()
-            let outcome = random.commit(command)
-            if random.world.state.level == .first {
-                #expect(outcome == .refused(.needsLevel(.second)))
-            }
+            try random.step()
+            try random.workload.paperwork(random.projects[0])
             random.world.state.checkInvariants()
         }
         #expect(try random.world.rebuilt() == random.world.state)

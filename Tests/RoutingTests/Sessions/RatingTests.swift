@@ -3,6 +3,7 @@ import Wire
 
 @testable import Routing
 @testable import RoutingModel
+@testable import Simulation
 @testable import Storage
 
 @Suite struct RatingTests {
@@ -424,10 +425,13 @@ import Wire
     func `random worlds reach comments, which their journals replay`() throws {
         var comments = 0
         for seed in stride(from: UInt64(4), to: 120, by: 6) {
-            var random = RandomWorld(seed: seed, hasBots: seed > 90)
+            let random = try RandomWorld(seed: seed, hasBots: seed > 90)
             var tape = try Tape(after: random.world)
             let first = random.world.index
-            for _ in 0..<400 { random.step() }
+            for _ in 0..<200 {
+                try random.step()
+                try random.workload.actForRatings(random.projects[0])
+            }
             tape.take(random.log, after: first)
             var (replay, applied) = (tape.base, Applied())
             for entry in tape.entries {

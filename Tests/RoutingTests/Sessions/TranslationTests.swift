@@ -218,7 +218,6 @@ import Wire
         let ordinal = shop.world.state.session(shop.session)!.historyCount
         var reply = OutgoingMessage(shop.session, by: shop.ana, text: "Hallo")
         reply.original = OriginalText("Hello", language: "en")
-        #expect(reply.command(at: .third).level == .fourth)
         let id = OutboxID(shop.world.done(.send(reply)))
         func originals(_ items: [HistoryItem]) -> [Text?] {
             items.dropFirst(Int(ordinal)).map { item in

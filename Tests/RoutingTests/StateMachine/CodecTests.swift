@@ -3,6 +3,7 @@ import Wire
 
 @testable import Routing
 @testable import RoutingModel
+@testable import Simulation
 
 /// Commands and rows as bytes. The bytes below are in logs: they never change.
 @Suite struct CodecTests {
@@ -70,10 +71,10 @@ import Wire
 
     @Test(arguments: seeds(1...12))
     func `Rows come back from their bytes, and from no part of them`(seed: UInt64) throws {
-        var random = RandomWorld(seed: 700 + seed, hasBots: seed > 8)
-        random.hasTranslation = seed == 4
-        if seed == 2 { random.allowPhones() }
-        for _ in 0..<60 { random.step() }
+        let random = try RandomWorld(seed: 700 + seed, hasBots: seed > 8)
+        if seed == 4 { random.faults.translation = 400 }
+        if seed == 2 { random.faults.phones = 400 }
+        for _ in 0..<60 { try random.step() }
         for (key, value) in random.world.rows {
             let table = RowTable(rawValue: key.table)!
             for count in 0..<value.count

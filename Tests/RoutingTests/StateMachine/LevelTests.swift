@@ -115,12 +115,12 @@ import Wire
 
     @Test(arguments: seeds(1...6))
     func `A world raised in the middle goes on, and equals its rows`(seed: UInt64) throws {
-        var random = RandomWorld(seed: 2 * seed + 1)
-        for _ in 0..<60 { random.step() }
+        let random = try RandomWorld(seed: 2 * seed + 1)
+        for _ in 0..<60 { try random.step() }
         random.commit(.raiseLevel(to: .newest))
         #expect(try random.world.rebuilt() == random.world.state)
         for _ in 0..<60 {
-            random.step()
+            try random.step()
             random.world.state.checkInvariants()
         }
         #expect(try random.world.rebuilt() == random.world.state)

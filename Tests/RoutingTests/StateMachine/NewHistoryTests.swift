@@ -3,6 +3,7 @@ import Wire
 
 @testable import Routing
 @testable import RoutingModel
+@testable import Simulation
 
 /// What `restore` and `recover` do to the state.
 @Suite struct NewHistoryTests {
@@ -77,14 +78,14 @@ import Wire
     }
 
     @Test(arguments: seeds(0..<10)) func `Any state goes on from its rows`(seed: UInt64) throws {
-        var random = RandomWorld(seed: 470_000 + seed, hasBots: seed % 4 == 0)
-        random.hasMenus = seed % 4 == 2
-        for _ in 0..<200 { random.step() }
+        let random = try RandomWorld(seed: 470_000 + seed, hasBots: seed % 4 == 0)
+        if seed % 4 == 2 { random.faults.menus = 700 }
+        for _ in 0..<200 { try random.step() }
         random.world.restore()
         random.world.state.checkInvariants()
         #expect(try random.world.rebuilt() == random.world.state)
         #expect(random.world.state.activeBroadcasts.isEmpty)
-        for _ in 0..<100 { random.step() }
+        for _ in 0..<100 { try random.step() }
         random.world.state.checkInvariants()
         #expect(try random.world.rebuilt() == random.world.state)
     }

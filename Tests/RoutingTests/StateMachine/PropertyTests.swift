@@ -4,6 +4,7 @@ import Wire
 
 @testable import Routing
 @testable import RoutingModel
+@testable import Simulation
 
 /// The laws over random rosters, modes, pools, preferences, presence, timers and load. They are
 /// checked after every command of 2,000 random worlds, or of 10,000 in a long run.
@@ -17,28 +18,28 @@ import Wire
     }
 
     @Test(arguments: seeds(batches))
-    func `The laws hold after each command of random worlds`(batch: UInt64) {
+    func `The laws hold after each command of random worlds`(batch: UInt64) throws {
         for seed in seeds(batch * Self.worldsPerBatch..<(batch + 1) * Self.worldsPerBatch) {
-            let (laws, index) = play(seed)
+            let (laws, index) = try play(seed)
             #expect(laws.broken.isEmpty, "seed \(seed) at \(index)")
         }
     }
 
-    @Test func `The worlds have turns of tiers, too`() {
-        #expect((1...15).reduce(0) { $0 + play($1).laws.tierTurns } > 30)
+    @Test func `The worlds have turns of tiers, too`() throws {
+        #expect(try (1...15).reduce(0) { try $0 + play($1).laws.tierTurns } > 30)
     }
 
-    @Test func `The worlds have turns of phones, too`() {
-        #expect((0..<10).reduce(0) { $0 + play($1 * 10 + 7).laws.phoneTurns } > 5)
+    @Test func `The worlds have turns of phones, too`() throws {
+        #expect(try (0..<10).reduce(0) { try $0 + play($1 * 10 + 7).laws.phoneTurns } > 5)
     }
 
-    private func play(_ seed: UInt64) -> (laws: Laws, index: Int64) {
-        var random = RandomWorld(seed: 90_000 + 2 * seed, hasBots: seed % 10 == 9)
-        random.hasMenus = seed % 20 == 8
-        if seed % 10 == 7 { random.allowPhones() }
+    private func play(_ seed: UInt64) throws -> (laws: Laws, index: Int64) {
+        let random = try RandomWorld(seed: 90_000 + 2 * seed, hasBots: seed % 10 == 9)
+        if seed % 20 == 8 { random.faults.menus = 700 }
+        if seed % 10 == 7 { random.faults.phones = 400 }
         var laws = Laws()
         for _ in 0..<Self.commands(inWorld: seed) {
-            random.step { world, command in laws.check(world, after: command) }
+            try random.step { world, command in laws.check(world, after: command) }
             let overlooked = random.world.state.overlooked()
             if !overlooked.isEmpty { laws.broken.append("overlooked: \(overlooked)") }
             guard laws.broken.isEmpty else { break }

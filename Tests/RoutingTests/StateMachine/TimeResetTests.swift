@@ -3,6 +3,7 @@ import Wire
 
 @testable import Routing
 @testable import RoutingModel
+@testable import Simulation
 
 /// Log time is set back after it ran 400 days ahead, which is longer than any timer.
 @Suite struct TimeResetTests {
@@ -78,19 +79,19 @@ import Wire
     @Test(arguments: 0..<4 as Range<UInt64>)
     func `Random worlds stay consistent, and no timer is left in the future`(batch: UInt64) throws {
         for seed in seeds(batch * 25..<batch * 25 + 25) {
-            var random = RandomWorld(seed: 70_000 + seed, hasBots: batch == 0)
-            random.hasMenus = batch == 1 && random.isNewest
+            let random = try RandomWorld(seed: 70_000 + seed, hasBots: batch == 0)
+            if batch == 1 { random.faults.menus = 700 }
             random.commit(.raiseLevel(to: .newest))
-            if batch == 2 { random.allowPhones() }
+            if batch == 2 { random.faults.phones = 400 }
             random.world.time = random.world.time.adding(milliseconds: Self.ahead)
-            if batch == 3, seed.isMultiple(of: 5) { random.serveConnectedChats() }
-            for _ in 0..<120 { random.step() }
+            if batch == 3, seed.isMultiple(of: 5) { try random.serveConnectedChats() }
+            for _ in 0..<120 { try random.step() }
             try reset(&random.world)
             var expiries = random.world.state.expiries
             while expiries.popDue(at: random.world.time.adding(milliseconds: Self.ahead - 1)) != nil
             {}
             #expect(expiries.count == 0, "seed \(seed)")
-            for _ in 0..<60 { random.step() }
+            for _ in 0..<60 { try random.step() }
             random.world.state.checkInvariants()
             #expect(try random.world.rebuilt() == random.world.state, "seed \(seed)")
         }

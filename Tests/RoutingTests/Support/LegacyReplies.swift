@@ -44,3 +44,24 @@ extension Command {
         return Command(LegacyReply(tag: tag, message: message))
     }
 }
+
+extension OutgoingMessage {
+    /// The command for a cluster below level 4. There, only a text has a quote, and only a quote
+    /// has a topic, from level 3 on.
+    func legacyCommand(at level: FeatureLevel) -> Command {
+        var message = self
+        if message.quote == nil || level < .third { message.topic = nil }
+        let tag: LegacyReply.Tag? =
+            if file != nil {
+                .replyWithFile
+            } else if quote != nil {
+                message.topic == nil ? .answer : .answerInTopic
+            } else if !entities.isEmpty {
+                .formattedReply
+            } else {
+                verdict == nil ? nil : .replyWithVerdict
+            }
+        guard let tag else { return .reply(session, by: author, text: text) }
+        return Command(LegacyReply(tag: tag, message: message))
+    }
+}

@@ -34,11 +34,6 @@ public struct OutgoingMessage: Hashable, Sendable {
         self.entities = entities
     }
 
-    /// The command that sends the message in a cluster at `level`.
-    public func command(at level: FeatureLevel) -> Command {
-        level.has(.sendCommand) ? .send(self) : legacyCommand(at: level)
-    }
-
     /// Why the message cannot be sent in any session; nil if it can.
     var objection: Text? {
         if let objection = file?.objection(to: text) ?? entities.objection(in: text) {
