@@ -50,6 +50,7 @@ package enum API {
         var presence: String
         var phoneUntil: String?
         var openSessions: Int
+        var load: Int
         var snoozedSessions: Int
         var openLimit: Int
         var newPerMinute: Int
@@ -266,6 +267,7 @@ package enum API {
         /// Absent unless the session woke and has had no reply since.
         var wokeAt: String?
         /// True while its agent has yet to open it on their phone, and the deadline for that.
+        var awaitsFirstAnswer: Bool?
         var isUnopened: Bool?
         var openDueAt: String?
         /// When it moves to a colleague unless its agent, who has been warned, returns.
@@ -329,6 +331,7 @@ package enum API {
             json.field("tags", texts: tags)
             json.field("snoozedUntil", ifAny: snoozedUntil)
             json.field("wokeAt", ifAny: wokeAt)
+            json.field("awaitsFirstAnswer", ifAny: awaitsFirstAnswer)
             json.field("isUnopened", ifAny: isUnopened)
             json.field("openDueAt", ifAny: openDueAt)
             json.field("reassignAt", ifAny: reassignAt)

@@ -42,7 +42,7 @@ final class AdminClient {
     private(set) var hasSentCode = false
     /// The newest log index that an answer told. Behind a balancer the next node may not be there
     /// yet, and would not know the sign-in, or what was just made.
-    private var seen: UInt64 = 0
+    private(set) var seen: UInt64 = 0
 
     /// A client; signs in where no token was given.
     init(_ settings: AdminSettings) throws {

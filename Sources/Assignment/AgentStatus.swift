@@ -2,7 +2,7 @@ import RoutingModel
 
 /// An agent's load and presence at one moment, as one project sees them.
 public struct AgentStatus {
-    /// The open sessions that are not snoozed, in all projects.
+    /// The open sessions that are neither snoozed nor answered long ago, in all projects.
     public var open = 0
     /// Those of them that belong to this project.
     public var openInProject = 0

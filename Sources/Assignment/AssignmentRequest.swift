@@ -12,6 +12,8 @@ package struct AssignmentRequest {
 
     /// The pool that the session is restricted to.
     package var pool: PoolID?
+    /// Whether a transfer chose the pool.
+    package var isTransferredToPool = false
     /// The members whom a link or a customer tag prefers.
     package var preferred: MemberRule
     /// The customer tag that chose the pool or the preferred members. It is only recorded.
@@ -60,6 +62,7 @@ package struct AssignmentRequest {
         (self.currentAgent, self.lastAgent) = (currentAgent, lastAgent)
         previousAgent = session.lastOwner == nil ? session.previousAgent : nil
         guard session.hasLead else { return }
+        isTransferredToPool = session.poolTransferTime != nil
         let lead = session.lead
         (ownAgents, countedFor, backlog) = (OwnAgents(lead), lead.countedFor, lead.backlog)
     }

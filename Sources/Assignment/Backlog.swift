@@ -48,36 +48,61 @@ package struct Backlog: Equatable, Sendable {
     package private(set) var periodStart: LogTime?
     /// When the last agent left; nil if that is not known.
     package var lastStaffedAt: LogTime?
+    /// The reading of the business clock when the first lead arrived (level 8).
+    package private(set) var firstWait: Int64?
     /// The leads that each agent has had.
     private var taken: [Group: [AgentID: Int]] = [:]
 
     package init() {}
 
     /// The first lead of a backlog arrives in the log entry `index`.
-    package mutating func open(at index: Int64) { id = index }
+    package mutating func open(at index: Int64, businessTime: Int64?) {
+        (id, firstWait) = (index, businessTime)
+    }
 
-    /// When the period ends, or would if an agent arrived now; nil if nothing is held. `opening` is
-    /// the start of the present or next business hours, if there are any.
-    package func periodEnd(length: Int64, opening: LogTime?, now: LogTime) -> LogTime? {
-        guard id != 0, length > 0 else { return nil }
-        if let periodStart { return periodStart.adding(milliseconds: length) }
-        let shortBreak = lastStaffedAt?.adding(milliseconds: Self.minPeriodsUnstaffed * length)
-        let end = (opening ?? now).adding(milliseconds: length)
-        return now < end && shortBreak ?? now <= now ? end : nil
+    /// What the project says about the period.
+    package struct Terms {
+        var length: Int64
+        /// The start of the present or next business hours, if there are any.
+        var opening: LogTime?
+        /// The latest end that the reply target allows.
+        var deadline: LogTime?
+
+        package init(length: Int64, opening: LogTime?, deadline: LogTime?) {
+            (self.length, self.opening, self.deadline) = (length, opening, deadline)
+        }
+
+        /// When a period with this start ends.
+        package func end(after start: LogTime) -> LogTime {
+            let end = start.adding(milliseconds: length)
+            return min(end, deadline ?? end)
+        }
+    }
+
+    /// When the period began, or would if an agent arrived now; nil if nothing is held.
+    package func start(under terms: Terms, now: LogTime) -> LogTime? {
+        guard id != 0, terms.length > 0 else { return nil }
+        if let periodStart { return periodStart }
+        let shortBreak = lastStaffedAt?.adding(
+            milliseconds: Self.minPeriodsUnstaffed * terms.length)
+        let start = terms.opening ?? now
+        return now < terms.end(after: start) && shortBreak ?? now <= now ? start : nil
     }
 
     /// An agent is there, so the period begins if it has not. Until it does, it follows the hours.
-    package mutating func beginPeriod(length: Int64, opening: LogTime?, now: LogTime) {
-        guard periodEnd(length: length, opening: opening, now: now) != nil else { return close() }
-        if periodStart.map({ now < $0 }) ?? true { periodStart = opening ?? now }
+    package mutating func beginPeriod(under terms: Terms, now: LogTime) {
+        guard start(under: terms, now: now) != nil else { return close() }
+        if periodStart.map({ now < $0 }) ?? true { periodStart = terms.opening ?? now }
     }
 
     /// Releases the leads that still wait.
-    package mutating func close() { (id, periodStart, taken) = (0, nil, [:]) }
+    package mutating func close() { (id, periodStart, firstWait, taken) = (0, nil, nil, [:]) }
 
     /// The limit for the leads of a group, given the counts of those that are still in the queue.
-    /// Absent members have a share too.
-    package func limit(in group: Group, waiting: [(OwnAgents, Int)], _ team: Team) -> Limit {
+    /// Absent members have a share too, if they are `expected` or that is not known.
+    package func limit(
+        in group: Group, waiting: [(OwnAgents, Int)], _ team: Team, expected: Set<AgentID>?
+    ) -> Limit {
         var own: [AgentID: Int] = [:]
         for (agents, count) in waiting {
             for case let agent? in Set([agents.dedicated, agents.former]) {
@@ -85,7 +110,9 @@ package struct Backlog: Equatable, Sendable {
             }
         }
         let (mask, taken) = (team.poolMask(group.pool), taken[group] ?? [:])
-        let sharers = team.members.lazy.filter { $0.rules.isEmpty && $0.pools & mask != 0 }
+        let sharers = team.members.lazy.filter {
+            $0.rules.isEmpty && $0.pools & mask != 0 && expected?.contains($0.agent) != false
+        }
         return Limit(
             leads: waiting.reduce(taken.values.reduce(0, +)) { $0 + $1.1 },
             totalWeight: sharers.reduce(0) { $0 + Int($1.weight) }, taken: taken, own: own)
@@ -115,6 +142,7 @@ extension Backlog: Coded {
                 writer.varint(UInt64(count))
             }
         }
+        if let firstWait { writer.put(firstWait) }
     }
 
     package init(from reader: inout ByteReader) throws(WireError) {
@@ -125,5 +153,7 @@ extension Backlog: Coded {
             let agent: AgentID = try reader.take()
             taken[group, default: [:]][agent] = try reader.count(limit: Int(Int32.max))
         }
+        // A backlog is the last part of its row.
+        if reader.remaining > 0 { firstWait = try reader.zigzag() }
     }
 }

@@ -13,6 +13,8 @@ package struct Eligibility {
     ) -> [Candidate] {
         let pool = team.poolMask(request.pool)
         let dedicated = settings.dedicatedAgents ? request.ownAgents.dedicated : nil
+        let ignoresScope = settings.ignoresScope(
+            pool: pool, isTransferred: request.isTransferredToPool)
         var candidates: [Candidate] = []
         candidates.reserveCapacity(statuses.count)
         for position in statuses.indices {
@@ -20,6 +22,7 @@ package struct Eligibility {
             var status = statuses[position]
             if member.agent == dedicated { status.rateLimit = nil }
             var candidate = assess(member, status, pool: pool)
+            if ignoresScope, member.pools & pool != 0 { candidate.reasons.remove(.notInScope) }
             if backlogLimit != nil, candidate.reasons.isDisjoint(with: .rules),
                 !request.ownAgents.contains(member.agent), backlogLimit!.isReached(by: member)
             {

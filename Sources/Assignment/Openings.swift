@@ -15,11 +15,17 @@ package struct Openings {
     private var rateLimited: [AgentID: (member: Team.Member, reasons: Reasons)] = [:]
     /// The pools whose sessions wait for a busy member instead.
     private var blockedPools: UInt64 = 0
+    /// The same for transfers to a pool, if they ignore the scope. It has at most one element.
+    private var withoutScope: [Openings] = []
 
-    package init(_ settings: RoutingSettings) { self.settings = settings }
+    package init(_ settings: RoutingSettings) {
+        self.settings = settings
+        if settings.transfersIgnoreScope { withoutScope = [self] }
+    }
 
     /// Adds a member with the reasons against them in any pool.
     package mutating func add(_ member: Team.Member, _ reasons: Reasons) {
+        if !withoutScope.isEmpty { withoutScope[0].add(member, reasons.subtracting(.notInScope)) }
         if reasons.isFree { present.append(member) }
         if AgentGroup.offline.includes(reasons) { offline.append(member) }
         if reasons.blocksOfflineAssignment { blockedPools |= member.pools }
@@ -30,14 +36,20 @@ package struct Openings {
 
     /// Updates a member whose load has changed.
     package mutating func update(_ member: Team.Member, _ reasons: Reasons) {
-        if let index = present.firstIndex(where: { $0.agent == member.agent }) {
-            present.remove(at: index)
-        }
-        if let index = offline.firstIndex(where: { $0.agent == member.agent }) {
-            offline.remove(at: index)
-        }
-        rateLimited[member.agent] = nil
+        remove(member)
         add(member, reasons)
+    }
+
+    private mutating func remove(_ member: Team.Member) {
+        if !withoutScope.isEmpty { withoutScope[0].remove(member) }
+        present.removeAll { $0.agent == member.agent }
+        offline.removeAll { $0.agent == member.agent }
+        rateLimited[member.agent] = nil
+    }
+
+    /// The openings for the sessions of a pool, which is given as its `Team.poolMask`.
+    package func of(pool: UInt64, isTransferred: Bool) -> Openings {
+        settings.ignoresScope(pool: pool, isTransferred: isTransferred) ? withoutScope[0] : self
     }
 
     /// Whether a member is eligible for a session. `pool` is its `Team.poolMask`.

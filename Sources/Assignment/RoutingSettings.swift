@@ -19,6 +19,8 @@ public struct RoutingSettings {
     package var isHeld = false
     /// Whether a decision records the number of seats and the figures of a rate limit.
     package var recordsLimits: Bool
+    /// Whether the project has a scope that does not apply to transfers to a pool.
+    private(set) var transfersIgnoreScope: Bool
 
     /// The settings of an open project.
     @inline(__always) public init(_ project: borrowing Project, level: FeatureLevel) {
@@ -29,6 +31,14 @@ public struct RoutingSettings {
         dedicatedAgents = project.settings.dedicatedAgents
         (seats, openLimit) = (project.settings.seats, project.settings.openLimit)
         recordsLimits = level.has(.decisionLimits)
+        transfersIgnoreScope =
+            project.settings.scope == .specifiedAgents && level.has(.poolTransferRules)
+    }
+
+    /// Whether the members of a session's pool can have it even if they are outside the scope.
+    /// `pool` is its `Team.poolMask`.
+    package func ignoresScope(pool: UInt64, isTransferred: Bool) -> Bool {
+        isTransferred && transfersIgnoreScope && pool != Team.wholeProject
     }
 
     /// Offline agents take turns, whatever `balance` says.

@@ -29,6 +29,8 @@ package struct TimerPolicy {
         case alert
         /// The agent is told that the session will move. This comes after half the time.
         case warn
+        /// The agent is present but has done nothing, and is absent from now on.
+        case markIdle
         /// The agent is back, so the warning or the hold ends at once.
         case resume
     }
@@ -63,7 +65,9 @@ package struct TimerPolicy {
     }
 
     /// The countdown of a timer that began at `start`; nil if it does not run.
-    package func countdown(of timer: Timer, from start: Int64, _ agent: Attendance) -> Countdown? {
+    package func countdown(
+        of timer: Timer, from start: Int64, _ agent: Attendance, _ engagement: Engagement
+    ) -> Countdown? {
         func run(_ action: Action, _ limit: Int64?, from start: Int64) -> Countdown? {
             limit.map { Countdown(action: action, start: start, limit: $0) }
         }
@@ -74,7 +78,12 @@ package struct TimerPolicy {
         case .overdue: return run(.move(.overdue), overdue, from: start)
         case .unopened: return run(.move(.unopened), unopened, from: start)
         case .absence:
-            guard let away = agent.absentSince else { return nil }
+            guard let away = agent.absentSince else {
+                guard case .active(let last) = engagement else { return nil }
+                return run(
+                    movesWhenAway ? .warn : .markIdle, absence, from: max(start, last, absenceStart)
+                )
+            }
             if let offline = agent.offlineSince {
                 let left = movesWhenAway ? away : offline
                 return run(.move(.gone), absence, from: max(start, left, absenceStart))
@@ -82,9 +91,13 @@ package struct TimerPolicy {
             return run(
                 movesWhenAway ? .warn : .alert, absence, from: max(start, away, absenceStart))
         case .warned:
-            guard isStillAbsent, movesWhenAway, let absence else { return run(.resume, 0, from: 0) }
-            let reason: HistoryItem.Neglect = agent.offlineSince == nil ? .away : .gone
-            return run(.move(reason), absence - absence / 2, from: start)
+            guard movesWhenAway, let absence,
+                isStillAbsent || engagement.isInactive(since: start - absence / 2)
+            else { return run(.resume, 0, from: 0) }
+            let reason: HistoryItem.Neglect =
+                agent.offlineSince != nil ? .gone : engagement == .idle ? .idle : .away
+            let action: Action = agent.absentSince == nil ? .markIdle : .move(reason)
+            return run(action, absence - absence / 2, from: start)
         case .onHold:
             guard isStillAbsent else { return run(.resume, 0, from: 0) }
             return run(.alert, absence, from: max(start, absenceStart))
@@ -94,6 +107,23 @@ package struct TimerPolicy {
     /// Whether a limit for replies is still turned on.
     package func limitsReplies(_ reason: HistoryItem.Neglect) -> Bool {
         (reason == .overdue ? overdue : firstReply) != nil
+    }
+}
+
+/// Whether a member uses their console, on the clock of `TimerPolicy`.
+package enum Engagement: Equatable, Sendable {
+    /// The member cannot become idle, because they are on their phone or the clock stands.
+    case exempt
+    /// The member last touched a console or acted at this reading, or before any present wait.
+    case active(at: Int64)
+    case idle
+
+    fileprivate func isInactive(since reading: Int64) -> Bool {
+        switch self {
+        case .exempt: false
+        case .active(let last): last <= reading
+        case .idle: true
+        }
     }
 }
 

@@ -50,10 +50,13 @@ extension Refusal {
             writer.zigzag(session.rawValue)
         case .refusedBy(let reasons):
             writer.u8(8)
-            writer.u16(reasons.rawValue)
+            writer.u16(UInt16(reasons.rawValue))
+        case .needsConfirmation(let reasons) where reasons.rawValue > UInt16.max:
+            writer.u8(100)
+            writer.u32(reasons.rawValue)
         case .needsConfirmation(let reasons):
             writer.u8(9)
-            writer.u16(reasons.rawValue)
+            writer.u16(UInt16(reasons.rawValue))
         case .noCandidate: writer.u8(10)
         case .invalid(let text):
             writer.u8(11)
@@ -80,14 +83,15 @@ extension Refusal {
             self = .versionConflict(owner: owner, version: try reader.varint())
         case 6: self = .wrongState
         case 7: self = .notHead(SessionID(try reader.zigzag()))
-        case 8: self = .refusedBy(Reasons(rawValue: try reader.u16()))
-        case 9: self = .needsConfirmation(Reasons(rawValue: try reader.u16()))
+        case 8: self = .refusedBy(Reasons(rawValue: UInt32(try reader.u16())))
+        case 9: self = .needsConfirmation(Reasons(rawValue: UInt32(try reader.u16())))
         case 10: self = .noCandidate
         case 11: self = .invalid(try reader.text())
         case 12:
             self = .needsLevel(FeatureLevel(UInt32(try reader.count(limit: Int(UInt32.max)))))
         case 13: self = .cancelled
         case 14: self = .evicted
+        case 100: self = .needsConfirmation(Reasons(rawValue: try reader.u32()))
         case 15: self = .customerWrote
         default: throw WireError(.unknownTag(UInt64(tag)), offset: start)
         }

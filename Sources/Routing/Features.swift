@@ -776,7 +776,7 @@ extension RoutingState {
         case .revenue:
             outcomeTypes(of: id) != OutcomeTypes() || hasDestinations(id)
                 || !adSpend(of: id).isEmpty
-        case .botProgram: project.settings.botProgram != BotProgramSettings()
+        case .botProgram: ![BotProgramSettings(), .standard].contains(project.settings.botProgram)
         case .chats: usesConnectedChats(project)
         }
     }

@@ -378,3 +378,28 @@ extension Behaviour {
     /// One rule and one clock per project replace the separate timers for reassignment.
     @inlinable public static var unifiedReassignment: Self { Self(.seventh) }
 }
+
+// MARK: Level 8
+
+extension Behaviour {
+    /// Managers are alerted to a customer who has waited an hour, an answered session stops
+    /// counting towards `openLimit`, and no session stays overdue without a reply target.
+    @inlinable public static var agingSessions: Self { Self(.eighth) }
+    /// A session is snoozed only after an answer, and finished unanswered only with `seen`.
+    @inlinable public static var answerFirst: Self { Self(.eighth) }
+    /// A backlog is held only for those who usually work at that time, and within the reply target.
+    @inlinable public static var backlogShifts: Self { Self(.eighth) }
+    /// The dedicated agent comes first in every decision, and sees the sessions of a colleague's
+    /// cover.
+    @inlinable public static var dedicatedThroughout: Self { Self(.eighth) }
+    /// An edit in a completed session reopens it.
+    @inlinable public static var editsReopen: Self { Self(.eighth) }
+    /// An agent who does nothing while a customer waits is absent.
+    @inlinable public static var idleAgents: Self { Self(.eighth) }
+    /// A transfer out of a pool ends its restriction, and one into a pool ignores the scope.
+    @inlinable public static var poolTransferRules: Self { Self(.eighth) }
+    /// The raise turns on `reassignWhenAway` and the default handover command.
+    @inlinable public static var protectiveDefaults: Self { Self(.eighth) }
+    /// A session that wakes waits for a person until its agent has opened it.
+    @inlinable public static var reminders: Self { Self(.eighth) }
+}

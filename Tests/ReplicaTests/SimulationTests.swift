@@ -223,8 +223,14 @@ import Testing
         var faults = Faults()
         (faults.absences, faults.crashEvery, faults.crashLeader) = (600, 2_000, 1_000)
         let runs = try (0..<4).map { try Run.run(seed: $0, faults: faults).waits }
-        #expect(Set(runs.flatMap(\.moves.keys)) == [.unanswered, .overdue, .gone, .away])
+        #expect(Set(runs.flatMap(\.moves.keys)) == [.unanswered, .overdue, .gone, .away, .idle])
         #expect(runs.contains { $0.alerts > 0 } && runs.allSatisfy { $0.records > 0 })
+    }
+
+    @Test func `With untouched settings, no customer is left waiting`() throws {
+        let runs = try (0..<4).map { try Run.run(seed: $0, faults: .untouched(seed: $0)).waits }
+        #expect(Set(runs.flatMap(\.moves.keys)).isSuperset(of: [.unanswered, .idle]))
+        #expect(runs.contains { $0.longWaits > 0 })
     }
 
     @Test func `Leads are counted, and customers keep their agents`() throws {

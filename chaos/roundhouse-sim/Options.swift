@@ -47,6 +47,7 @@ struct Options {
                            translation: messages are translated;
                            chats: clients write to Business accounts and in groups;
                            absences: agents leave their customers waiting;
+                           untouched: three hours of a project with default settings;
                            leads: fair shares, dedicated agents and transfers to pools;
                            push: agents get push notifications; phones: they take sessions there
           --brief          denser faults in shorter storms

@@ -194,6 +194,17 @@ extension Faults {
         return faults
     }
 
+    /// Three hours of a project with untouched settings, on one node that crashes now and then. The
+    /// heartbeats of a cluster would take too long to simulate.
+    public static func untouched(seed: UInt64) -> Faults {
+        var chance = Generator(seed: seed ^ 0xDEFA)
+        var faults = Faults()
+        (faults.nodes, faults.isUntouched) = (1, true)
+        (faults.stormMilliseconds, faults.commandEvery) = (3 * 3_600_000, 2_000)
+        (faults.crashEvery, faults.downFor) = (chance.pick([0, 1_800_000]), 1_000...120_000)
+        return faults
+    }
+
     /// Any mix of faults in a project that shares leads fairly and has dedicated agents.
     public static func lead(seed: UInt64) -> Faults {
         var faults = swarm(seed: seed)

@@ -88,6 +88,8 @@ public struct Faults: Sendable, Hashable, Codable {
     public var phones = 0
     /// Chance that a command concerns an absent agent or the timers that move their sessions.
     public var absences = 0
+    /// Whether the project keeps its default settings, and the team only does its daily work.
+    public var isUntouched = false
     /// How often the workload acts on fair shares, dedicated agents and transfers to pools.
     public var leads = 0
     /// Chance that a command concerns a device for push notifications.

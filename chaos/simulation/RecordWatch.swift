@@ -81,7 +81,9 @@ struct RecordWatch {
             .transferredToPool where known.need == nil:
             reason = .transfer
         case .rerouted(_, let limit):
-            reason = AssignmentRecord.Reason.allCases.first { "\($0)" == "\(limit)" }!
+            // The records have one reason for both kinds of absence at an open console.
+            let name = "\(limit == .idle ? .away : limit)"
+            reason = AssignmentRecord.Reason.allCases.first { "\($0)" == name }!
         default: return  // The session needs no agent, or has needed one since earlier.
         }
         known.need = (reason, item.index, item.decision?.way != .behindQueue)

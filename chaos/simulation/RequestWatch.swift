@@ -154,7 +154,7 @@ struct RequestWatch {
         return update.payment == nil && !(message.kind == "text" && controls.contains(message.text))
     }
 
-    /// An edit that no bot follows is in an open session or notifies an agent.
+    /// An edit that no bot follows is in an open session, or below level 8 notifies an agent.
     private func checkEdit(_ update: InboundUpdate) throws(Violation) {
         let routing = state.routing
         guard case .edit(let message) = update.content,
@@ -164,7 +164,11 @@ struct RequestWatch {
         else { return }
         if let session = latestSession(in: Chat(project: update.project, user: message.user)) {
             if session.state != .completed || session.hadOnlyBotConversation { return }
-            if let agent = session.lastOwner, routing.canSee(agent, session.id) { return }
+            if routing.level < .eighth, let agent = session.lastOwner,
+                routing.canSee(agent, session.id)
+            {
+                return
+            }
         }
         throw Violation("nobody sees the edit of customer \(message.user)")
     }

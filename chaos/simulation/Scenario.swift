@@ -22,7 +22,8 @@ public struct Scenario: Sendable, Codable, Hashable {
     public enum Kind: String, Sendable, CaseIterable {
         /// Any mix of faults; of ten seeds, one each is of the kinds `slow`, `program`, `menus`,
         /// `broadcasts`, `conversions`, `phones`, `push` and `translation`. One seed in twenty is
-        /// of the kind `chats`, and one of the kind `absences` or `leads`.
+        /// of the kind `chats`, and one of the kind `absences` or `leads`. One in a hundred is
+        /// of the kind `untouched`.
         case swarm
         /// Leaders that die as soon as they lead.
         case offices
@@ -56,11 +57,14 @@ public struct Scenario: Sendable, Codable, Hashable {
         case absences
         /// Any mix of faults in a project that shares leads fairly and has dedicated agents.
         case leads
+        /// Hours of daily work in a project with untouched settings.
+        case untouched
 
         fileprivate func mixed(for seed: UInt64) -> Kind {
             guard self == .swarm else { return self }
             // Seeds that found something use every last digit, but none has this remainder.
             if seed % 20 == 1 { return .chats }
+            if seed % 100 == 60 { return .untouched }
             if seed % 20 == 10 { return seed % 40 == 10 ? .absences : .leads }
             let kinds: [UInt64: Kind] = [
                 7: .slow, 4: .program, 9: .menus, 2: .broadcasts, 6: .conversions, 8: .phones,
@@ -96,6 +100,7 @@ public struct Scenario: Sendable, Codable, Hashable {
                 case .chats: Faults.connectedChats(seed: seed &+ round)
                 case .absences: Faults.absence(seed: seed &+ round)
                 case .leads: Faults.lead(seed: seed &+ round)
+                case .untouched: Faults.untouched(seed: seed &+ round)
                 case .slow: Faults.slowHardware(seed: seed &+ round)
                 }
             if brief { faults = faults.brief }

@@ -11,12 +11,15 @@ public struct WaitCounts: Sendable {
     public var alerts = 0
     /// The assignment records that were compared.
     public var records = 0
+    /// The customers of a project with untouched settings who were listed after a whole hour.
+    public var longWaits = 0
 }
 
 /// Checks after every committed command that a customer who has waited
 /// too long for one agent moves to another, and not sooner:
 ///
-/// - Each agent gets the full time, and one who is away is warned first.
+/// - Each agent gets the full time, and one who is away or idle is warned first.
+/// - An agent becomes idle when they have done nothing for that time, and not sooner.
 /// - When the time is up, the session moves if a colleague is free. Otherwise managers are alerted.
 /// - It goes to no absent agent, and to one who has missed it only if nobody else is free.
 /// - A person's choice of an absent agent holds until the customer writes again, or the reply
@@ -62,6 +65,8 @@ struct WaitWatch {
     private struct Absence {
         let since: Int64
         var offlineSince: Int64?
+        /// The earliest reading from which the agent may have done nothing.
+        var inactiveSince: Int64
     }
 
     private var state = ReplicatedState()
@@ -69,6 +74,7 @@ struct WaitWatch {
     private var index: Int64 = 0
     private var clock: Int64 = 0
     private var isStaffed = false
+    private var staffedSince: Int64 = 0
     /// Since when the project has been open without anybody present.
     private var unstaffedSince: LogTime?
     /// The latest change of leader, settings or log time, after which timers may need longer.
@@ -80,6 +86,8 @@ struct WaitWatch {
     private var tenures: [SessionID: Tenure] = [:]
     private var waits: [SessionID: Wait] = [:]
     private var records = RecordWatch()
+    private var activity = ActivityWatch()
+    private var promise = PromiseWatch()
     private(set) var leads = LeadWatch()
     private(set) var counts = WaitCounts()
 
@@ -87,11 +95,11 @@ struct WaitWatch {
     mutating func commits(_ entry: Entry) throws(Violation) {
         index = Int64(entry.index.rawValue)
         var applied = Applied()
-        let (epoch, earlier) = (state.routing.epoch, time)
-        let command: Command
+        let (epoch, level, earlier) = (state.routing.epoch, state.routing.level, time)
+        let (command, outcome): (Command, Outcome)
         let items: [NewItem]
         do {
-            (command, _) = try state.replay(entry, time: &time, into: &applied)
+            (command, outcome) = try state.replay(entry, time: &time, into: &applied)
             items = try applied.newItems(at: entry.index)
         } catch {
             throw Violation("entry \(entry.index) or one of its rows is unreadable: \(error)")
@@ -104,10 +112,17 @@ struct WaitWatch {
             else { return }
             if command == .resetTime { (lastReset, unstaffedSince) = (clock, nil) }
             if state.routing.epoch != epoch || command == .resetTime || settings != project.settings
+                || state.routing.level != level
             {
                 lastDelay = (clock, time)
             }
+            try activity.checkIdleAgents(
+                of: project, [settings ?? project.settings, project.settings], in: state.routing,
+                at: time)
+            activity.follow(command, outcome, applied, at: time, reading: clock)
             try judge(items, in: project, applied)
+            activity.endEntry()
+            counts.longWaits += try promise.follow(items, of: project, in: state.routing, at: time)
         } catch {
             throw Violation("at \(entry.index) \(error)")
         }
@@ -129,11 +144,8 @@ struct WaitWatch {
         for case .sessionChanged(let id) in applied.events {
             observe(id, items, earlierSettings)
         }
-        for (id, tenure) in tenures where absences[tenure.agent] == nil {
-            tenures[id]!.warnedAt = nil
-            if tenure.isOnHold {
-                (tenures[id]!.isOnHold, tenures[id]!.lastStart) = (false, (clock, time))
-            }
+        for (id, tenure) in tenures where tenure.isOnHold && absences[tenure.agent] == nil {
+            (tenures[id]!.isOnHold, tenures[id]!.lastStart) = (false, (clock, time))
         }
         // An entry does a limited amount of work, and leaves the rest to the next one.
         guard state.routing.nextDeadline.map({ time < $0 }) ?? true else { return }
@@ -156,10 +168,13 @@ struct WaitWatch {
                 if availability.candidate.reasons.isDisjoint(with: .rules) { isPresent = true }
                 continue
             }
-            var absence = absences[agent] ?? Absence(since: clock)
+            let inactiveSince =
+                state.routing.level >= .eighth ? activity.lastSure(of: agent) : clock
+            var absence = absences[agent] ?? Absence(since: clock, inactiveSince: inactiveSince)
             absence.offlineSince = presence == .offline ? absence.offlineSince ?? clock : nil
             absences[agent] = absence
         }
+        if !isStaffed { staffedSince = clock }
         isStaffed = isPresent && !isHeld
         let isOpen = state.routing.openTimes(of: project.id)?.isOpen(at: time) ?? true
         unstaffedSince = !isPresent && isOpen ? unstaffedSince ?? time : nil
@@ -203,14 +218,14 @@ struct WaitWatch {
         if session.isAnswered, !session.timer.isOnHold { tenure.isOnHold = false }
         if !session.isAnswered {
             waits[id]?.isAhead = false
-        } else if !session.awaitsColleague, waits[id]?.isAhead != true {
+        } else if !session.awaitsPerson, waits[id]?.isAhead != true {
             waits[id] = nil
         }
         if session.timer.expired != nil || session.timer.isOutOfMoves {
             waits[id, default: Wait()].missedBy.insert(agent)
         }
         let isWaiting =
-            (session.unansweredSince != nil || session.awaitsColleague) && !session.isSnoozed
+            (session.unansweredSince != nil || session.awaitsPerson) && !session.isSnoozed
             && !session.isOutOfReach
         if isWaiting, tenure.waitStart == nil {
             (tenure.waitStart, tenure.lastStart) = (clock, (clock, time))
@@ -221,7 +236,7 @@ struct WaitWatch {
             tenure.lastStart = (clock, time)
         }
         tenure.wasAnswered = session.isAnswered
-        if session.awaitsColleague, session.unread == 1 { tenure.lastStart = (clock, time) }
+        if session.awaitsPerson, session.unread == 1 { tenure.lastStart = (clock, time) }
         if !isWaiting { tenure.waitStart = nil }
         tenure.warnedAt = session.timer.warnedAt == nil ? nil : tenure.warnedAt ?? clock
         tenures[id] = tenure
@@ -243,7 +258,8 @@ struct WaitWatch {
         if let tenure = tenures[id], Self.isReplyTimeUp(after: clock - tenure.since, settings) {
             wait.mayHaveMissed.insert(tenure.agent)
         }
-        let hasWoken = items.contains { $0.session == id && $0.item.isWaking }
+        let hasWoken =
+            state.routing.level < .eighth && items.contains { $0.session == id && $0.item.isWaking }
         if case .rerouted(let agent, let reason) = item.what, !(reason == .gone && hasWoken) {
             counts.moves[reason, default: 0] += 1
             (wait.isRequeued, _) = (true, wait.missedBy.insert(agent))
@@ -298,12 +314,13 @@ struct WaitWatch {
             if !tenure.beganOffline { start = tenure.waitStart ?? start }
             limits = settings.filter(\.reassignOverdue).compactMap(\.replyTargetMilliseconds)
         case .unopened: limits = settings.compactMap(\.phoneOpenMilliseconds)
-        case .gone, .away:
+        case .gone, .away, .idle:
             guard let absence, reason == .gone || tenure.warnedAt != nil else {
                 throw Violation("session \(id) is taken from an agent who is present or not warned")
             }
-            start = max(start, absence.since)
-            if reason == .away, !tenure.beganOffline { start = max(start, tenure.waitStart ?? 0) }
+            // A warning for idleness goes on counting when the agent leaves.
+            start = max(start, tenure.warnedAt == nil ? absence.since : absence.inactiveSince)
+            if reason != .gone, !tenure.beganOffline { start = max(start, tenure.waitStart ?? 0) }
             limits = settings.filter { reason == .gone || $0.reassignWhenAway }
                 .compactMap(\.timers.goneMilliseconds)
         }
@@ -342,8 +359,15 @@ struct WaitWatch {
     private func absenceProblem(
         _ id: SessionID, _ tenure: Tenure, since start: Int64, _ settings: ProjectSettings
     ) -> String? {
-        guard let limit = settings.timers.goneMilliseconds, let absence = absences[tenure.agent]
-        else { return nil }
+        guard let limit = settings.timers.goneMilliseconds else { return nil }
+        guard let absence = absences[tenure.agent] else {
+            let past = LogTime(milliseconds: 0)
+            let since = max(start, staffedSince, activity.lastPossible(of: tenure.agent))
+            let isIdle =
+                state.routing.level >= .eighth && clock - max(since, tenure.warnedAt ?? 0) >= limit
+                && state.routing.phoneUntil(of: tenure.agent, at: past) == nil
+            return isIdle ? "they have done nothing, and still count as present" : nil
+        }
         let left = settings.reassignWhenAway ? nil : absence.offlineSince
         let waited = clock - max(start, left ?? absence.since)
         let session = { [state] in state.routing.session(id)! }

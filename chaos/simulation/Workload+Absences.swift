@@ -19,7 +19,10 @@ extension Workload {
             absentAgents.insert(agent)
             let lease = Lease(connection: number, agent: agent, isVisible: false)
             try submit(.renewLeases(node: 1, incarnation: 5, [lease]))
-        case 2...3: absentAgents.remove(agent)
+        case 2...3:
+            absentAgents.remove(agent)
+            inactiveAgents.remove(agent)
+        case 10...11: inactiveAgents.insert(agent)
         case 4...9:
             guard let (session, _) = owned() else { return }
             try write(project, as: session.user)

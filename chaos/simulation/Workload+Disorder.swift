@@ -145,7 +145,7 @@ extension Workload {
         try submit(
             once(in: 4)
                 ? .preferences(.setPreferences(agents[place], [theme]))
-                : signIn(place, idleMilliseconds: pick([200_000, 1 << 40])))
+                : signIn(place, idleMilliseconds: pick([200_000, 1 << 31])))
     }
 
     /// Most pages renew their leases together, as those of one node do. Some agents have two.

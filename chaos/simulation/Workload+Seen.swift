@@ -6,7 +6,9 @@ extension Workload {
     /// An agent completes or snoozes a session, or returns it to the bot, as one node shows it.
     /// A message that the node has not applied yet makes the cluster refuse the action.
     func finishIfSeen(_ session: Session, by owner: AgentID) throws {
-        let (id, version, seen) = (session.id, session.version, session.writtenIndex)
+        let (id, version) = (session.id, session.version)
+        let seen =
+            cluster.chance.happens(permille: 200) ? SeenCommand.nothing : session.writtenIndex
         var command = SeenCommand.complete(id, by: owner, version: version, seen: seen)
         if let time = view?.time, cluster.chance.happens(permille: 100) {
             let until = time.adding(milliseconds: 2_000)

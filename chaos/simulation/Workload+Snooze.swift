@@ -15,6 +15,9 @@ extension Workload {
             return try submit(
                 .mentions(.mention(id, by: owner, text: "look", colleagues: [somebody])))
         }
+        if session.isReminder, cluster.chance.happens(permille: 500) {
+            return try submit(.phone(.opened(id, by: owner)))
+        }
         if session.isSnoozed {
             return try submit(.snoozing(.wake(id, by: owner, version: version)))
         }

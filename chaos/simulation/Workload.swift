@@ -57,6 +57,9 @@ final class Workload {
     private var hasMembers = false
     /// The agents whose consoles stay closed or hidden.
     var absentAgents: Set<AgentID> = []
+    /// The agents who do not touch their consoles.
+    var inactiveAgents: Set<AgentID> = []
+    var team = UntouchedTeam()
     var twoFactor = TwoFactorRecord()
     var sso = SSORecord()
     /// The outcomes that a caller of the API was told of.
@@ -79,7 +82,7 @@ final class Workload {
     /// One more command of somebody.
     func act() throws {
         guard let project, link != nil else { return try setUp() }
-        try act(in: project)
+        try cluster.faults.isUntouched ? actUntouched(project) : act(in: project)
     }
 
     func act(in project: ProjectID) throws {
@@ -173,10 +176,10 @@ final class Workload {
 
     // MARK: Setting up
 
-    func signIn(_ place: Int, idleMilliseconds: Int64 = 1 << 40) -> Command {
+    func signIn(_ place: Int, idleMilliseconds: Int64 = 1 << 31) -> Command {
         .signIn(
             agents[place], tokenHash: Array(repeating: UInt8(33 + place), count: 32),
-            idleMilliseconds: idleMilliseconds, absoluteMilliseconds: 1 << 40,
+            idleMilliseconds: idleMilliseconds, absoluteMilliseconds: 1 << 31,
             details: twoFactor.enrolling.contains(agents[place])
                 ? SignInDetails(network: 1, hasSecondFactor: true) : nil)
     }
@@ -192,7 +195,7 @@ final class Workload {
         if signedIn < agentCount {
             return (signIn(signedIn), { [self] _ in signedIn += 1 })
         }
-        if unlimited < agentCount {
+        if unlimited < agentCount, !cluster.faults.isUntouched {
             var change = AgentChange()
             change.openLimit = 0
             change.newPerMinute = 0
@@ -203,6 +206,9 @@ final class Workload {
             var settings = ProjectSettings(
                 name: "desk", botUsername: Text("desk\(attempts)_bot"))
             settings.mode = mode
+            if cluster.faults.isUntouched {
+                settings = .standard(name: settings.name, botUsername: settings.botUsername)
+            }
             return (
                 .createProject(by: agents[0], settings), { [self] in project = ProjectID($0) }
             )
@@ -364,10 +370,16 @@ final class Workload {
     var view: NodeView? { cluster.randomView() }
 
     private func renew() throws {
+        let reportsTouches = view?.state.level.has(.idleAgents) == true
         let leases = agentsAtConsoles.map { agent in
             var lease = Lease(
                 connection: UInt64(agent.rawValue), agent: agent,
                 isVisible: !cluster.chance.happens(permille: 100))
+            if reportsTouches, !inactiveAgents.contains(agent),
+                cluster.chance.happens(permille: 500)
+            {
+                lease.touchedMillisecondsAgo = cluster.chance.pick([0, 20])
+            }
             // Some pages come back after their grace period.
             if !lease.isVisible, cluster.chance.happens(permille: 300) {
                 lease.hiddenMilliseconds = 90_000

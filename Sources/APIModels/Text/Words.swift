@@ -8,6 +8,7 @@ extension Presence {
         switch self {
         case .receiving: "receiving"
         case .hidden: "hidden"
+        case .idle: "idle"
         case .away: "away"
         case .offline: "offline"
         }
@@ -63,6 +64,7 @@ extension HistoryItem.Neglect {
         case .unopened: "unopened"
         case .away: "away"
         case .overdue: "overdue"
+        case .idle: "idle"
         }
     }
 }
@@ -176,6 +178,7 @@ extension Reasons {
         (.backlogShare, "backlogShare", "has had their share of the backlog"),
         (.away, "away", "is set to away"),
         (.notReceiving, "notReceiving", "has a hidden or unresponsive console tab"),
+        (.idle, "idle", "has done nothing while a customer waited"),
         (.offline, "offline", "is offline"),
         (.neverSignedIn, "neverSignedIn", "has never signed in"),
         (.onPhone, "onPhone", "is available on their phone, after colleagues at a console"),

@@ -83,8 +83,8 @@ extension RoutingState {
             return (Int(candidate.open), Int(candidate.openLimit))
         }
         let id = candidate.agent
-        let here = (load: openCount(of: id, in: project.id), limit: Int(project.settings.openLimit))
-        let all = (load: openCount(of: id, seenBy: viewer), limit: Int(agent(id)?.openLimit ?? 0))
+        let here = (load: self.load(of: id, in: project.id), limit: Int(project.settings.openLimit))
+        let all = (load: self.load(of: id, seenBy: viewer), limit: Int(agent(id)?.openLimit ?? 0))
         let tightest = [all, here].filter { $0.limit > 0 }
             .min { $0.limit - $0.load < $1.limit - $1.load }
         return (tightest?.load ?? all.load, tightest?.limit)

@@ -43,6 +43,7 @@ extension RoutingState {
             presence: presence(of: agent.id, seenBy: viewer, at: time).word,
             phoneUntil: phoneUntil(of: agent.id, seenBy: viewer, at: time)?.text,
             openSessions: openCount(of: agent.id, seenBy: viewer),
+            load: load(of: agent.id, seenBy: viewer),
             snoozedSessions: snoozedCount(of: agent.id, seenBy: viewer),
             openLimit: Int(agent.openLimit),
             newPerMinute: Int(agent.newPerMinute),
@@ -135,7 +136,9 @@ extension RoutingState {
             },
             tags: tags(of: session.id).map(\.string),
             snoozedUntil: session.snooze?.until.text, wokeAt: session.wokeAt?.text,
-            isUnopened: opening.isAwaited ? true : nil, openDueAt: opening.due?.text,
+            awaitsFirstAnswer: awaitsFirstAnswer(session) ? true : nil,
+            isUnopened: opening.isAwaited || session.isReminder ? true : nil,
+            openDueAt: opening.due?.text,
             reassignAt: reassignmentTime(of: session)?.text,
             previous: sessionBefore(session).map { "\($0)" },
             unansweredSince: session.unansweredSince?.text,
@@ -246,7 +249,8 @@ extension RoutingState {
             (view.kind, view.agent) = ("rerouted", named(agent))
             view.text = why.word
             view.to = item.decision?.chosen.map { named($0) }
-        case .alerted(let agent): (view.kind, view.agent) = ("alerted", named(agent))
+        case .alerted(let agent):
+            (view.kind, view.agent) = ("alerted", agent == .automatic ? nil : named(agent))
         case .replyTarget(let result):
             (view.kind, view.agent) = ("replyTarget", result.agent.map { named($0) })
             view.replyTarget = API.TargetResult(since: result.since.text, met: result.isMet)
@@ -263,8 +267,12 @@ extension RoutingState {
         case .flooded:
             view.kind = "flooded"
             view.from = "customer"
-        case .gaveBack(let agent): (view.kind, view.agent) = ("gaveBack", named(agent))
-        case .requeued(let agent): (view.kind, view.agent) = ("requeued", named(agent))
+        case .gaveBack(let agent):
+            (view.kind, view.agent) = ("gaveBack", named(agent))
+            view.to = item.decision?.chosen.map { named($0) }
+        case .requeued(let agent):
+            (view.kind, view.agent) = ("requeued", named(agent))
+            view.to = item.decision?.chosen.map { named($0) }
         case .completed(let agent): (view.kind, view.agent) = ("completed", named(agent))
         case .reopened(let agent): (view.kind, view.agent) = ("reopened", named(agent))
         // The text is added for its author, where it is read.

@@ -115,9 +115,19 @@ extension AdminCommand {
     /// done.
     private func change(_ id: String, _ verb: String, _ fields: [JSONValue.Member]) throws {
         let session = try client.get(sessionPath(id))
-        let version = JSONValue.Member("version", session["version"] ?? .null)
-        let answer = try client.send(
-            .post, sessionPath(id) + "/\(verb)", .object([version] + fields))
+        var fields = [JSONValue.Member("version", session["version"] ?? .null)] + fields
+        if ["complete", "return-to-bot", "snooze"].contains(verb),
+            session["unansweredSince"]?.string != nil
+        {
+            guard arguments.flags.contains("confirm") else {
+                throw Arguments.Problem(
+                    description:
+                        "the customer of session \(id) is unanswered; read their messages with "
+                        + "`session history \(id)`, then add --confirm")
+            }
+            fields.append(.init("seen", .text(Text("\(client.seen)"))))
+        }
+        let answer = try client.send(.post, sessionPath(id) + "/\(verb)", .object(fields))
         if answer.isNull {
             output.done("session \(id): \(verb) succeeded; the session is no longer visible to you")
         } else {

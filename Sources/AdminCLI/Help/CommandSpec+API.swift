@@ -13,6 +13,7 @@ extension CommandSpec {
     private static let limit = Option("--limit N", "Print at most N items")
     private static let status = Option("--status STATUS", "active, archived, deleted or all")
     private static let inProject = Option("--project PROJECT", "Only this project")
+    private static let unanswered = Option("--confirm", "Do it even if the customer is unanswered")
     private static let zone = Option("--zone ZONE", "The IANA time zone of printed times")
     private static let period = [
         Option("--from TIME", "The start of the period"),
@@ -221,13 +222,15 @@ extension CommandSpec {
             example: "session take-over 42"),
         .init("session give-back SESSION", "Unassign a session", example: "session give-back 42"),
         .init(
-            "session return-to-bot SESSION", "Give a session back to the bot",
+            "session return-to-bot SESSION", "Give a session back to the bot", [unanswered],
             example: "session return-to-bot 42"),
         .init(
-            "session snooze SESSION UNTIL", "Snooze a session until an RFC 3339 time",
+            "session snooze SESSION UNTIL", "Snooze a session until an RFC 3339 time", [unanswered],
             example: "session snooze 42 2027-03-01T09:00:00+01:00"),
         .init("session wake SESSION", "Wake a snoozed session", example: "session wake 42"),
-        .init("session complete SESSION", "Complete a session", example: "session complete 42"),
+        .init(
+            "session complete SESSION", "Complete a session", [unanswered],
+            example: "session complete 42"),
         .init("session reopen SESSION", "Reopen a session", example: "session reopen 42"),
         .init(
             "session send-file SESSION FILE", "Send a file to the customer",

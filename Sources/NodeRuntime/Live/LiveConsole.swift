@@ -12,6 +12,8 @@ final class LiveConsole {
     let socket: ConsoleSocket
     /// When its page became hidden, on the loop's clock; nil while it is visible.
     var hiddenAt: Int64?
+    /// When the agent last touched the page, on the loop's clock; nil once the cluster knows.
+    var touchedAt: Int64?
     var mayNotify = false
     var shownIndex: UInt64 = 0
     /// Counts the console against its account's limit while it is open.

@@ -64,6 +64,8 @@ package final class LiveHub {
         if nextNumber == 1 { feed.begin() }
         nextNumber += 1
         console.ticket = ticket
+        // A person loads a page, whereas a page reconnects by itself.
+        if after == nil, hiddenAt == nil { console.touchedAt = node.loop.now }
         consoles[console.number] = console
         socket.onMessage = { [weak self, unowned console] text in self?.took(text, from: console) }
         socket.onDrained = { [weak self, unowned console] in self?.pusher.wake(console) }
@@ -158,6 +160,11 @@ package final class LiveHub {
                 console.isVisible && console.shownIndex > shownBefore
                 && node.state.awaitsConfirmation(from: console.agent, through: console.shownIndex)
             if confirms || wasVisible != console.isVisible { renew([console], holding: ticket) }
+        case "active":
+            console.touchedAt = node.loop.now
+            if node.read({ $0.awaitsTouch(of: console.agent) }) {
+                renew([console], holding: ticket)
+            }
         case "away":
             guard let away = json["away"]?.bool else { return }
             node.submit(.setAway(console.caller.agent, away)) { _ in
@@ -195,7 +202,8 @@ package final class LiveHub {
     private func renew(_ list: [LiveConsole], holding ticket: Quota.Ticket? = nil) {
         guard !list.isEmpty else { return }
         reportSignIns(of: list, holding: ticket)
-        let leases = list.map { console in
+        let touches = node.read { $0.level.has(.idleAgents) } ? list.map(\.touchedAt) : []
+        var leases = list.map { console in
             var lease = Lease(
                 connection: console.number, agent: console.caller.agent,
                 isVisible: console.isVisible, mayNotify: console.mayNotify,
@@ -207,12 +215,20 @@ package final class LiveHub {
             }
             return lease
         }
+        for case (let place, let touchedAt?) in touches.enumerated() {
+            leases[place].touchedMillisecondsAgo = UInt32(
+                clamping: (node.loop.now - touchedAt) / 1_000_000)
+        }
         node.submit(
             .renewLeases(
                 node: node.configuration.node.rawValue, incarnation: node.incarnation, leases)
-        ) { _ in
+        ) { answer in
             // Without a leader nothing expires either; the next renewal comes in ten seconds.
             withExtendedLifetime(ticket) {}
+            guard case .applied = answer else { return }
+            for (console, reported) in zip(list, touches) where console.touchedAt == reported {
+                console.touchedAt = nil
+            }
         }
     }
 

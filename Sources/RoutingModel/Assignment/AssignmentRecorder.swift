@@ -104,7 +104,7 @@ extension AssignmentRecord.Reason {
             case .unanswered: .unanswered
             case .overdue: .overdue
             case .gone: .gone
-            case .away: .away
+            case .away, .idle: .away
             case .unopened: .unopened
             }
     }

@@ -72,7 +72,7 @@ extension Decision: Coded {
 
 extension Candidate {
     /// Beside the reasons' bits: figures of feature level 2 follow the others.
-    private static let hasMore: UInt16 = 1 << 13
+    private static let hasMore: UInt32 = 1 << 13
 
     fileprivate func encodeReasons(into writer: inout ByteWriter) {
         let isLonger = seats != nil || newPerMinute > 0
@@ -93,7 +93,7 @@ extension Candidate {
 
     fileprivate init(agent: AgentID, reasonsFrom reader: inout ByteReader) throws(WireError) {
         let start = reader.offset
-        guard let mask = UInt16(exactly: try reader.varint()) else {
+        guard let mask = UInt32(exactly: try reader.varint()) else {
             throw WireError(.badValue("reasons"), offset: start)
         }
         self.init(agent: agent, reasons: Reasons(rawValue: mask & ~Candidate.hasMore))

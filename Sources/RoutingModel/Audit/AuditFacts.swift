@@ -69,7 +69,8 @@ extension AuditFacts {
                 }
             case .botProgram:
                 let program = settings.botProgram
-                guard program != BotProgramSettings() else { continue }
+                let standard = level.has(.protectiveDefaults) ? .standard : BotProgramSettings()
+                guard program != standard else { continue }
                 add(name, program.enabled)
                 add(
                     "handoverCommands", Text(program.handoverCommands.map { "\($0)" }.joined(" ")))

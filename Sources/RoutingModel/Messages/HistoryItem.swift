@@ -107,6 +107,8 @@ public struct HistoryItem: Hashable, Sendable {
         case away = 3
         /// The reply target was missed (level 7).
         case overdue = 4
+        /// The agent did nothing for too long (level 8).
+        case idle = 5
     }
     /// A customer's message in the history.
     public struct Inbound: Hashable, Sendable {

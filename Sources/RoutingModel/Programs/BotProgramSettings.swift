@@ -41,8 +41,15 @@ public struct BotProgramSettings: Hashable, Sendable {
     /// How long after the customer's last message or button press a bot conversation ends.
     public var idleSeconds = 3600
 
-    /// The defaults.
+    /// The values that commands and rows omit.
     public init() {}
+
+    /// The settings of a new project.
+    public static var standard: BotProgramSettings {
+        var settings = BotProgramSettings()
+        settings.handoverCommands = ["/agent"]
+        return settings
+    }
 
     /// Whether a text is a slash followed by Latin letters, digits and underscores.
     public static func isCommand(_ text: Text) -> Bool {

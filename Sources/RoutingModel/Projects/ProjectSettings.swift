@@ -156,7 +156,7 @@ public struct ProjectSettings: Hashable, Sendable {
     public var optionalFeatures: [OptionalFeature] = []
     /// Whether Business accounts and client groups are served.
     public var chats = ChatSettings()
-    /// Settings with defaults.
+    /// Settings with the values that commands and rows omit. A new project starts from `standard`.
     public init(
         name: Text, botUsername: Text, sealedToken: [UInt8] = [], sealedSecret: [UInt8] = []
     ) {
@@ -164,6 +164,15 @@ public struct ProjectSettings: Hashable, Sendable {
         self.botUsername = botUsername
         self.sealedToken = sealedToken
         self.sealedSecret = sealedSecret
+    }
+
+    /// The settings of a new project, however it is created.
+    public static func standard(name: Text, botUsername: Text) -> ProjectSettings {
+        var settings = ProjectSettings(name: name, botUsername: botUsername)
+        settings.timers.firstReplyMilliseconds = 300_000
+        settings.reassignWhenAway = true
+        settings.botProgram = .standard
+        return settings
     }
 }
 

@@ -49,9 +49,9 @@ public enum Refusal: Hashable, Sendable {
 /// Why an agent is refused a session: every reason that applies.
 public struct Reasons: OptionSet, Hashable, Sendable {
     /// The bits.
-    public let rawValue: UInt16
+    public let rawValue: UInt32
     /// The reasons with these bits.
-    public init(rawValue: UInt16) { self.rawValue = rawValue }
+    public init(rawValue: UInt32) { self.rawValue = rawValue }
     /// Rule: the account is deactivated.
     public static let deactivated = Reasons(rawValue: 1 << 0)
     /// Rule: no *reply* permission.
@@ -85,6 +85,8 @@ public struct Reasons: OptionSet, Hashable, Sendable {
     /// Has had their share of the backlog that the session belongs to (level 7). It does not apply
     /// when sessions go to offline agents.
     public static let backlogShare = Reasons(rawValue: 1 << 15)
+    /// Presence: has done nothing while a customer waited (level 8).
+    public static let idle = Reasons(rawValue: 1 << 16)
     /// Every reason.
     package static let all = Reasons(rawValue: .max)
     /// The rule reasons.
@@ -95,11 +97,11 @@ public struct Reasons: OptionSet, Hashable, Sendable {
     public static let load: Reasons = [.atCapacity, .rateLimited, .excluded, .unopened]
     /// The presence reasons.
     public static let presence: Reasons = [
-        .away, .notReceiving, .offline, .neverSignedIn, .onPhone,
+        .away, .notReceiving, .offline, .neverSignedIn, .onPhone, .idle,
     ]
 
     /// Whether the member can be assigned a session on their phone.
-    public var isFreeOnPhone: Bool { subtracting([.notReceiving, .offline]) == .onPhone }
+    public var isFreeOnPhone: Bool { subtracting([.notReceiving, .offline, .idle]) == .onPhone }
     /// Whether the member is receiving or available on their phone.
     package var isPresent: Bool { isDisjoint(with: .presence) || contains(.onPhone) }
 }

@@ -232,4 +232,10 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case personalReply = 248
     /// The business hours that a project has had: (project, log index from which they applied).
     case hours = 249
+    /// When an agent last acted, and whether they are idle: (agent).
+    case activity = 250
+    /// When a member was present in the last week: (project, agent).
+    case shift = 251
+    /// The dedicated agent who may see a session that a colleague completed: (session).
+    case coveredSession = 252
 }

@@ -126,6 +126,7 @@ extension Session {
         static let importedActiveAt = Extras(rawValue: 1 << 38)
         static let timer = Extras(rawValue: 1 << 37)
         static let lead = Extras(rawValue: 1 << 39)
+        static let wasAnswered = Extras(rawValue: 1 << 40)
     }
 
     private var extras: Extras {
@@ -172,6 +173,7 @@ extension Session {
         if !$packedAgents.isEmpty { extras.insert(.agentTrail) }
         if !timer.isEmpty { extras.insert(.timer) }
         if hasLead { extras.insert(.lead) }
+        if wasAnswered { extras.insert(.wasAnswered) }
         return extras
     }
 
@@ -273,6 +275,7 @@ extension Session {
             changedAt = LogTime(milliseconds: openedAt.milliseconds &+ (try reader.zigzag()))
         }
         awaitsColleague = found.contains(.awaitsColleague)
+        wasAnswered = found.contains(.wasAnswered)
         isBotOnly = found.contains(.botOnly)
         isImported = found.contains(.imported)
         isSilentSinceHandover = found.contains(.silentSinceHandover)

@@ -230,6 +230,8 @@ public struct Session: Hashable, Sendable {
     package var awaitsColleague = false
     /// How long the customer has waited for their agent (level 7).
     package var timer = ReassignmentTimer()
+    /// Whether the customer has ever written after an answer in this session (level 8).
+    package var wasAnswered = false
     /// The storage of `lead` (level 7).
     var leadBox = Lead.Box.none
 
@@ -267,6 +269,7 @@ public struct Session: Hashable, Sendable {
     /// A person has taken care of it: what was counted begins anew.
     package mutating func forgetNeglect(byHand: Bool) {
         moves = 0
+        if isAlerted { timer.waitStart = nil }
         isAlerted = false
         isByHand = byHand
     }
@@ -274,7 +277,7 @@ public struct Session: Hashable, Sendable {
     /// A person has written an answer. One that leaves the session in the queue does not take it.
     package mutating func notePersonsAnswer() {
         suggestion = nil
-        if state == .assigned { awaitsColleague = false }
+        if state == .assigned { (awaitsColleague, timer.isReminder) = (false, false) }
     }
 
     /// It is completed, or returns to the bot.
@@ -286,6 +289,9 @@ public struct Session: Hashable, Sendable {
         if poolTransferTime != nil { pool = nil }
         (lead.transferPool, lead.transferredAt) = (nil, nil)
     }
+
+    /// It is open to the whole project from now on.
+    package mutating func leavePool() { (pool, routingTag) = (nil, nil) }
 
     /// It waits no more: what was noted of its wait is forgotten.
     package mutating func leaveQueue() {

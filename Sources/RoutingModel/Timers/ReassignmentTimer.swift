@@ -28,6 +28,13 @@ package struct ReassignmentTimer: Hashable, Sendable {
     package var isOutOfMoves = false
     /// Whether a timer put the session into the queue, from which no absent agent may get it.
     package var needsPresentAgent = false
+    /// When the customer began to wait for anybody; nil unless they wait. This and the following
+    /// fields exist from level 8 on.
+    package var waitStart: Int64?
+    /// Whether a snooze has ended, and the session's agent has not opened it since.
+    package var isReminder = false
+    /// Whether the answer is so old that the session counts towards no `openLimit`.
+    package var isQuiet = false
 
     package init() {}
 
@@ -44,7 +51,7 @@ package struct ReassignmentTimer: Hashable, Sendable {
     package mutating func endWait() {
         let opening = openStart
         stop()
-        openStart = opening
+        (openStart, waitStart, isQuiet) = (opening, nil, false)
         if !$missedBy.isEmpty { missedBy = [] }
     }
 
@@ -61,6 +68,7 @@ package struct ReassignmentTimer: Hashable, Sendable {
         start = min(start, reading)
         openStart = openStart.map { min($0, reading) }
         warnedAt = warnedAt.map { min($0, reading) }
+        waitStart = waitStart.map { min($0, reading) }
     }
 }
 
@@ -76,6 +84,9 @@ extension ReassignmentTimer: Coded {
         static let outOfMoves = Flags(rawValue: 64)
         static let needsPresentAgent = Flags(rawValue: 128)
         static let pausedStart = Flags(rawValue: 256)
+        static let waitStart = Flags(rawValue: 512)
+        static let reminder = Flags(rawValue: 1024)
+        static let quiet = Flags(rawValue: 2048)
     }
 
     private var flags: Flags {
@@ -89,6 +100,9 @@ extension ReassignmentTimer: Coded {
         if isOutOfMoves { flags.insert(.outOfMoves) }
         if needsPresentAgent { flags.insert(.needsPresentAgent) }
         if pausedStart != nil { flags.insert(.pausedStart) }
+        if waitStart != nil { flags.insert(.waitStart) }
+        if isReminder { flags.insert(.reminder) }
+        if isQuiet { flags.insert(.quiet) }
         return flags
     }
 
@@ -102,6 +116,7 @@ extension ReassignmentTimer: Coded {
         if !$missedBy.isEmpty { writer.put(missedBy) }
         if let expired { writer.put(expired) }
         if let pausedStart { writer.put(pausedStart) }
+        if let waitStart { writer.zigzag(waitStart &- start) }
     }
 
     package init(from reader: inout ByteReader) throws(WireError) {
@@ -113,6 +128,8 @@ extension ReassignmentTimer: Coded {
         if found.contains(.missedBy) { missedBy = try reader.take() }
         if found.contains(.expired) { expired = try reader.takeCase() as HistoryItem.Neglect }
         if found.contains(.pausedStart) { pausedStart = try LogTime(from: &reader) }
+        if found.contains(.waitStart) { waitStart = start &+ (try reader.zigzag()) }
+        (isReminder, isQuiet) = (found.contains(.reminder), found.contains(.quiet))
         awaitsFirstReply = found.contains(.awaitsFirstReply)
         isOnHold = found.contains(.onHold)
         isOutOfMoves = found.contains(.outOfMoves)
@@ -122,10 +139,20 @@ extension ReassignmentTimer: Coded {
 }
 
 extension Session {
-    /// Whether its customer waits for its agent, and the agent could answer them.
-    package var waitsForAgent: Bool {
-        state == .assigned && (!isAnswered || awaitsColleague) && !isSnoozed && !isOutOfReach
+    /// Whether it needs a person even if it is answered.
+    package var awaitsPerson: Bool { awaitsColleague || timer.isReminder }
+
+    /// Whether its customer waits for the team, and the team could answer them.
+    package var waitsForTeam: Bool {
+        (state == .assigned || state == .unassigned) && (!isAnswered || awaitsPerson) && !isSnoozed
+            && !isOutOfReach
     }
+
+    /// Whether its customer waits for its agent, and the agent could answer them.
+    package var waitsForAgent: Bool { state == .assigned && waitsForTeam }
+
+    /// Whether a snooze has ended, and the session's agent has not opened it since.
+    public var isReminder: Bool { timer.isReminder }
 
     /// Whether the first-reply timer applies. The other two fields say so in rows of level 6.
     package var awaitsFirstReply: Bool {
@@ -138,7 +165,7 @@ extension HistoryItem.Neglect {
     package var cause: Decision.Cause {
         switch self {
         case .unanswered, .overdue: .unanswered
-        case .gone, .away: .gone
+        case .gone, .away, .idle: .gone
         case .unopened: .unopened
         }
     }

@@ -58,6 +58,11 @@ extension APICall {
                 detail: "A restore undid the request with this idempotency key, but the customer "
                     + "may have received its message. Nothing was sent now.",
                 hint: "To send the message anyway, use a new key.")
+        case .invalid where refusal == .notAnswered:
+            return Problem(
+                409, "not_answered", "Customer not answered yet",
+                detail: "A session cannot be snoozed before its customer has had an answer.",
+                hint: "Tell the customer when they will hear from you, then snooze the session.")
         case .invalid(let reason): return InvalidRefusal.problem(reason)
         case .needsLevel: return .needsLevel
         case .evicted: return .overloaded
@@ -65,8 +70,9 @@ extension APICall {
             return Problem(
                 409, "customer_wrote", "New message from the customer",
                 detail: "The customer wrote or edited a message after the log index in the field "
-                    + "seen. Nothing was changed.",
-                hint: "Read the session's history, then try again.")
+                    + "seen, or that field is missing and the session is unanswered. Nothing was "
+                    + "changed.",
+                hint: "Read the session's history, then try again with its index as seen.")
         case .cancelled:
             return Problem(
                 409, "cancelled", "Request cancelled",

@@ -186,7 +186,7 @@ private struct Shift {
         try shift.check()
     }
 
-    @Test func `An edit after Complete replaces the assignment that still waits`() {
+    @Test func `An edit after Complete notifies the agent of the reopened session`() {
         var shift = Shift()
         let session = shift.world.write(shift.project, user: 1)
         shift.edit()
@@ -194,11 +194,7 @@ private struct Shift {
         shift.world.done(.complete(session, by: shift.ana, version: shift.world.version(session)))
         shift.world.pass(milliseconds: 1)
         shift.edit()
-        #expect(shift.due == [.edited])
-        let later = shift.world.time.adding(milliseconds: 1)
-        let evictable = shift.world.state.evictableSessions(
-            in: shift.project, completedBefore: later, restoredBefore: later)
-        #expect(evictable.sessions.isEmpty)
+        #expect(shift.due == [.assigned] && shift.world.owner(session) == shift.ana)
     }
 
     @Test func `Nothing is pushed about a customer who was erased meanwhile`() throws {

@@ -188,6 +188,7 @@ import Wire
     @Test func `A snooze frees the capacity of whoever has the session in the replay`() throws {
         var desk = try Story(agents: 2) { $0.openLimit = 1 }
         desk.comes(1, at: 0)
+        desk.answers(0, at: 5)
         desk.snoozes(0, at: 10)
         desk.comes(2, at: 30)
         let tape = try desk.tape()

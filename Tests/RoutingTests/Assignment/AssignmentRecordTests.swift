@@ -20,7 +20,8 @@ import Wire
 
     @Test func `A wait in the queue keeps the reason and the previous agent`() {
         var day = Workday(2) { $0.openLimit = 1 }
-        let (session, busy) = (day.write(1), day.answered(2))
+        let (session, busy) = (day.write(1), day.write(2))
+        day.work(1)
         day.goOffline(0)
         day.pass(seconds: 930)
         day.complete(busy)

@@ -68,9 +68,9 @@ import Wire
         world.limit(agents[2], open: 1)
         world.done(.setAway(agents[2], true))
         for user in Int64(1)...4 { world.write(project, user: user) }
-        let count = world.state.openCount(of: agents[0])
+        let count = world.state.load(of: agents[0])
         world.done(.updateAgent(agents[0], by: nil, deactivation(to: agents[2])))
-        #expect(world.state.openCount(of: agents[2]) == count)
+        #expect(world.state.load(of: agents[2]) == count)
         #expect(world.decisions.last?.isOverride == true)
     }
 
@@ -91,11 +91,11 @@ import Wire
         world.done(.setAway(agents[1], true))
         for user in Int64(1)...200 { world.write(project, user: user) }
         world.done(.updateAgent(agents[0], by: nil, deactivation(to: agents[1])))
-        #expect(world.state.openCount(of: agents[1]) == 64)
+        #expect(world.state.load(of: agents[1]) == 64)
         world.state = try world.rebuilt()
         world.pass(milliseconds: 1)
-        #expect(world.state.openCount(of: agents[1]) == 200)
-        #expect(world.state.openCount(of: agents[0]) == 0)
+        #expect(world.state.load(of: agents[1]) == 200)
+        #expect(world.state.load(of: agents[0]) == 0)
     }
 
     @Test func `A manager takes a session over: recorded, and its agent does not find it any more`()

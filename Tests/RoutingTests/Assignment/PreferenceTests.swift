@@ -97,7 +97,7 @@ import Wire
         let rest = world.state.project(project)!.members.filter { $0.agent != agents[1] }
         world.done(.setMembers(project, by: nil, rest))
         // Her session goes back to the queue, and to whose turn it is.
-        #expect(world.state.openCount(of: agents[2]) == 1)
+        #expect(world.state.load(of: agents[2]) == 1)
         #expect(owners(&world, project, ["de"]) == [agents[0]])
     }
 

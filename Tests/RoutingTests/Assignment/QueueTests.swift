@@ -66,7 +66,7 @@ import Wire
         let count = RoutingState.Limits.drainPerEntry * 2 + 10
         let waiting = (1...Int64(count)).map { world.write(project, user: $0) }
         world.show(ana)
-        #expect(world.state.openCount(of: ana) == count - 74)
+        #expect(world.state.load(of: ana) == count - 74)
         #expect(world.state.nextDeadline == world.time)
         // Whoever comes now queues behind those, though there is a candidate.
         let late = world.write(project, user: 9999)
@@ -221,11 +221,11 @@ import Wire
         let count = RoutingState.Limits.requeuesPerEntry + 6
         for user in 1...Int64(count) { world.write(project, user: user) }
         world.done(.setMembers(project, by: nil, [Member(agent: wei, permissions: .reply)]))
-        #expect(world.state.openCount(of: ana) == 6)
+        #expect(world.state.load(of: ana) == 6)
         world.state.checkInvariants()
         #expect(try world.rebuilt() == world.state)
         world.apply(.advance)
-        #expect(world.state.openCount(of: ana) == 0)
+        #expect(world.state.load(of: ana) == 0)
         #expect(world.state.waitingCount(in: project) == count)
         world.apply(.advance)
         #expect(world.state.nextDeadline == nil || world.state.nextDeadline! > world.time)

@@ -94,9 +94,11 @@ private struct SalesWeek {
 
     private mutating func renewLeases() {
         let leases = present.sorted().map {
-            Lease(
+            var lease = Lease(
                 connection: UInt64(agents[$0].rawValue), agent: agents[$0], isVisible: true,
                 shownIndex: UInt64(world.index))
+            lease.touchedMillisecondsAgo = 0
+            return lease
         }
         if !leases.isEmpty { world.done(.renewLeases(node: 1, incarnation: 11, leases)) }
     }

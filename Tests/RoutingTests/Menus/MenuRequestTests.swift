@@ -327,14 +327,16 @@ import Wire
     }
 
     @Test(arguments: [false, true])
-    func `An edit reaches a person after a session whose agent has left`(hasLeft: Bool) throws {
+    func `An edit reaches a person after a session, also if its agent has left`(hasLeft: Bool)
+        throws
+    {
         var shop = MenuShop()
         shop.write()
         shop.world.done(.bot(.handOver(shop.chat, HandoverRequest(.program))))
         shop.world.done(.complete(shop.session.id, by: shop.ana, version: shop.session.version))
         if hasLeft { shop.world.done(.setMembers(shop.project, by: nil, [])) }
         _ = shop.world.update(shop.project, .edit(shop.world.message(7, "Please call me")))
-        #expect(shop.session.state == (hasLeft ? .unassigned : .completed))
+        #expect(shop.session.state == (hasLeft ? .unassigned : .assigned))
         try shop.world.checkRestart()
     }
 

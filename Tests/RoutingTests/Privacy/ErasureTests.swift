@@ -206,9 +206,9 @@ extension World {
     @Test func `An open session ends, nothing more is sent, and capacity is free again`() {
         var desk = Desk()
         let session = desk.talk(ClickKey(epoch: 9, sequence: 1))
-        #expect(desk.world.state.openCount(of: desk.ana) == 1)
+        #expect(desk.world.state.load(of: desk.ana) == 1)
         _ = desk.erase()
-        #expect(desk.world.state.openCount(of: desk.ana) == 0)
+        #expect(desk.world.state.load(of: desk.ana) == 0)
         #expect(desk.world.state.session(session)?.state == .completed)
         let chat = Chat(project: desk.project, user: TelegramID(4711))
         #expect(desk.world.state.outbox(of: chat).isEmpty)

@@ -240,7 +240,8 @@ import Wire
             .bar, .resolveHours, .complete, .reopen, .beginEpoch, .startSending, .finishSending,
             .resend, .addNote, .addRemark, .setTags, .tellURL, .moveSignIn, .revise,
             .reviseQueued,
-            .forgetFiles, .barSeen, .renewHiddenLeases, .signInFromNetwork, .resetTime,
+            .forgetFiles, .barSeen, .renewHiddenLeases, .renewTouchedLeases, .signInFromNetwork,
+            .resetTime,
             .reportIntake, .resolveHoursWithEdition,
         ]
         // What has no account behind it, and what only carries another, has tests of its own.

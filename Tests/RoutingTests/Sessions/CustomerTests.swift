@@ -56,7 +56,7 @@ import Wire
         let session = world.write(project, user: 9, "let me in")
         #expect(world.state.session(session)?.state == .completed)
         #expect(world.state.session(session)?.owner == nil)
-        #expect(world.state.openCount(of: agents[0]) == 0)
+        #expect(world.state.load(of: agents[0]) == 0)
         #expect(world.state.waitingCount(in: project) == 0)
         #expect(world.write(project, user: 9, "please") == session)
         #expect(world.history(session).count == 2)

@@ -228,7 +228,7 @@ import Wire
         let seen = shop.session.version
         #expect(shop.returnToBot(by: shop.ana).isDone)
         #expect(shop.returnToBot(by: shop.boss) == .refused(.wrongState))
-        #expect(shop.world.state.openCount(of: shop.ana) == 0 && shop.outbox == ["Bye"])
+        #expect(shop.world.state.load(of: shop.ana) == 0 && shop.outbox == ["Bye"])
         #expect(shop.world.state.sessions(in: shop.project, limit: 9).isEmpty)
         // A second tab still shows the session as assigned.
         let conflict = Outcome.refused(.versionConflict(owner: nil, version: seen + 1))
@@ -250,6 +250,8 @@ import Wire
             ($0.timers.firstReplyMilliseconds, $0.replyTargetMilliseconds) = (2000, 3000)
         }
         shop.write("/agent")
+        shop.world.done(.reply(shop.id, by: shop.ana, text: "Hello"))
+        shop.write("Thanks")
         let until = shop.world.time.adding(milliseconds: 5000)
         shop.world.done(
             .snoozing(.snooze(shop.id, by: shop.ana, version: shop.session.version, until: until)))
@@ -343,14 +345,14 @@ import Wire
     }
 
     @Test(arguments: [false, true])
-    func `A withheld edit goes to a colleague if its agent has left`(hasLeft: Bool) {
+    func `A withheld edit goes to a person, also if its agent has left`(hasLeft: Bool) {
         var shop = Shop()
         shop.write("/agent")
         shop.world.done(.complete(shop.id, by: shop.ana, version: shop.session.version))
         let staying = Member(agent: hasLeft ? shop.ben : shop.ana, permissions: .reply)
         shop.world.done(.setMembers(shop.project, by: nil, [staying]))
         #expect(shop.edit(1) == false)
-        #expect(shop.world.state.isWithPerson(shop.chat) == hasLeft)
+        #expect(shop.world.state.isWithPerson(shop.chat))
     }
 
     @Test func `An edit that stands for a reaction causes no handover`() throws {

@@ -173,7 +173,7 @@ struct WaitingDesk {
         #expect(desk.session.unread == 1 && desk.session.editedAt == desk.start)
     }
 
-    @Test func `Reactions and live locations need no answer, and no edit reopens a session`()
+    @Test func `Reactions and live locations need no answer, and a correction reopens a session`()
         throws
     {
         var desk = WaitingDesk()
@@ -186,8 +186,8 @@ struct WaitingDesk {
         desk.world.done(.complete(desk.id, by: desk.ana, version: desk.session.version))
         try desk.go(to: 5)
         desk.edit("Main Street 7")
-        #expect(desk.session.state == .completed && desk.session.isEditedAfterCompletion)
-        #expect(desk.world.state.unanswered(in: desk.project).count == 0)
+        #expect(desk.session.state == .assigned && !desk.session.isEditedAfterCompletion)
+        #expect(desk.world.state.unanswered(in: desk.project).count == 1)
     }
 
     @Test func `Waits from before level 4 are known after the raise`() throws {

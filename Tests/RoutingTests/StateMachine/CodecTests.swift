@@ -171,7 +171,7 @@ extension Session {
         (session.recentBotMessages, session.packedUnshared) = (RecentBotMessages(), [])
         (session.changedAt, session.suggestion, session.awaitsColleague) = (nil, nil, false)
         (session.packedAgents, session.importedActiveAt) = ([], nil)
-        (session.timer, session.lead) = (ReassignmentTimer(), Lead())
+        (session.timer, session.lead, session.wasAnswered) = (ReassignmentTimer(), Lead(), false)
         session.forgetHandover()
         return session
     }

@@ -146,7 +146,7 @@ private struct Laws {
         }.prefix(seats).contains { $0.agent == agent }
     }
 
-    private static let phone: Reasons = [.onPhone, .notReceiving, .offline]
+    private static let phone: Reasons = [.onPhone, .notReceiving, .offline, .idle]
 
     private static func isFreeOnPhone(_ candidate: Candidate) -> Bool {
         candidate.reasons.contains(.onPhone) && candidate.reasons.isSubset(of: phone)
@@ -160,7 +160,8 @@ private struct Laws {
             return nil
         }
         let reasons = decision.candidates.first { $0.agent == chosen }!.reasons
-        var allowed: Reasons = decision.way == .offline ? [.away, .notReceiving, .offline] : []
+        var allowed: Reasons =
+            decision.way == .offline ? [.away, .notReceiving, .offline, .idle] : []
         if decision.way != .mode, decision.way != .offline, reasons.contains(.onPhone) {
             allowed = Self.phone
             if decision.candidates.contains(where: \.reasons.isEmpty) {
@@ -181,7 +182,9 @@ private struct Laws {
         of agent: AgentID, given sessions: Set<SessionID>, _ world: World
     ) {
         let limit = Int(world.state.agent(agent)!.openLimit)
-        let open = world.state.activeSessions(of: agent)
+        let open = world.state.activeSessions(of: agent).filter {
+            !world.state.session($0)!.timer.isQuiet
+        }
         if limit > 0, open.count > limit { broken.append("\(agent) has \(open.count) of \(limit)") }
         for id in Set(sessions.map { world.state.session($0)!.project }) {
             let tighter = Int(world.state.project(id)!.settings.openLimit)

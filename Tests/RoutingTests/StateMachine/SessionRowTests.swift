@@ -79,7 +79,9 @@ import Wire
         (session.isSilentSinceHandover, session.hasMessageUnseenByProgram) = (true, true)
         session.prefer = MemberRule(tags: ["billing"])
         session.moving = MovingPlace(messageID: 15, ordinal: 16)
-        (session.changedAt, session.awaitsColleague) = (time(20_000), true)
+        (session.changedAt, session.awaitsColleague, session.wasAnswered) = (
+            time(20_000), true, true
+        )
         session.agentTrail.endPeriod(of: AgentID(46), at: time(21_000))
         session.importedActiveAt = time(22_000)
         session.unsharedMessages.remove(47)

@@ -101,7 +101,13 @@ enum Samples {
             + files + unreachable + whole + seen + [
                 createAgentWithKey, signInFromNetwork, .resetTime,
             ] + newer + noteChanges + datedOutcomes + integrations + leads + [botProblems]
-            + botTests + personalReplies
+            + botTests + personalReplies + [touchedLease]
+    }
+
+    private static var touchedLease: Command {
+        var lease = Lease(connection: 7, agent: AgentID(2), isVisible: true)
+        lease.touchedMillisecondsAgo = 5
+        return .renewLeases(node: 1, incarnation: 11, [lease])
     }
 
     private static var personalReplies: [Command] {

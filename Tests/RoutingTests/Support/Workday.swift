@@ -11,6 +11,8 @@ struct Workday {
     var project = ProjectID(0)
     /// Whether each open console is visible.
     private var consoles: [AgentID: Bool] = [:]
+    /// The agents who keep touching their consoles.
+    private var working: Set<AgentID> = []
 
     init(
         _ count: Int, level: FeatureLevel = .newest,
@@ -27,6 +29,7 @@ struct Workday {
     subscript(_ place: Int) -> AgentID { agents[place] }
 
     mutating func show(_ place: Int) { setConsole(of: place, true) }
+    mutating func work(_ place: Int) { working.insert(agents[place]) }
     mutating func lockScreen(_ place: Int) { setConsole(of: place, false) }
     mutating func goOffline(_ place: Int) { setConsole(of: place, nil) }
     mutating func setAway(_ place: Int, _ isAway: Bool = true) {
@@ -42,7 +45,9 @@ struct Workday {
     mutating func pass(seconds: Int) {
         for start in stride(from: 0, to: seconds, by: 30) {
             world.pass(milliseconds: Int64(min(30, seconds - start)) * 1000)
-            for agent in consoles.keys.sorted() { world.page(agent, isVisible: consoles[agent]!) }
+            for agent in consoles.keys.sorted() {
+                world.page(agent, isVisible: consoles[agent]!, isTouched: working.contains(agent))
+            }
         }
     }
 

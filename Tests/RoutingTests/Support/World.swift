@@ -174,15 +174,14 @@ struct World {
         return hash
     }
 
-    mutating func page(_ agent: AgentID, isVisible: Bool, shown: UInt64 = 0) {
-        done(
-            .renewLeases(
-                node: 1, incarnation: 11,
-                [
-                    Lease(
-                        connection: UInt64(agent.rawValue), agent: agent, isVisible: isVisible,
-                        shownIndex: shown)
-                ]))
+    mutating func page(
+        _ agent: AgentID, isVisible: Bool, shown: UInt64 = 0, isTouched: Bool = false
+    ) {
+        var lease = Lease(
+            connection: UInt64(agent.rawValue), agent: agent, isVisible: isVisible,
+            shownIndex: shown)
+        lease.touchedMillisecondsAgo = isTouched ? 0 : nil
+        done(.renewLeases(node: 1, incarnation: 11, [lease]))
     }
 
     /// The agent's page is closed.

@@ -211,11 +211,11 @@ import Wire
         for user in Int64(1)...300 { world.write(project, user: user) }
         world.done(.setAway(agents[1], false))
         world.hide(agents[0])
-        for _ in 0..<2000 where world.state.openCount(of: agents[0]) == 300 {
+        for _ in 0..<2000 where world.state.load(of: agents[0]) == 300 {
             world.time = world.time.adding(milliseconds: 1000)
             world.page(agents[1], isVisible: true)
         }
-        #expect((1..<300).contains(world.state.openCount(of: agents[0])))
+        #expect((1..<300).contains(world.state.load(of: agents[0])))
         world.page(agents[0], isVisible: true)
         let rest = Set(world.state.openSessions(of: agents[0]))
         #expect(!rest.isEmpty)

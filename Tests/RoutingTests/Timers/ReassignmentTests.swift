@@ -267,7 +267,7 @@ import Wire
 
     @Test func `A snoozed session waits, and its time begins when it wakes`() {
         var day = Workday(2) { $0.reassignWhenAway = true }
-        let session = day.write()
+        let session = day.answered()
         let until = day.world.time.adding(milliseconds: 3_600_000)
         day.world.done(.snoozing(.snooze(session, by: day[0], version: 2, until: until)))
         day.setAway(0)
@@ -280,7 +280,8 @@ import Wire
     @Test func `A busy team gets an offline agent's session before newer ones`() throws {
         var day = Workday(2) { $0.openLimit = 1 }
         let left = day.write(1)
-        let busy = day.answered(2)
+        let busy = day.write(2)
+        day.work(1)
         day.goOffline(0)
         day.pass(seconds: 60)
         let newer = day.write(3)

@@ -6,19 +6,26 @@ import Wire
 
 /// Snoozed sessions: capacity, timers, waking, and everything else that ends a snooze.
 @Suite struct SnoozeTests {
-    /// Two agents who are online, a manager, and one session of Ana's.
+    /// Two agents who are online, a manager, and one session of Ana's, whose customer has written
+    /// again after her answer.
     private struct Team {
-        var world = World.newest
+        var world = World()
         let ana, wei, chief: AgentID
         let project: ProjectID
         let session: SessionID
 
-        init(_ change: (inout ProjectSettings) -> Void = { _ in }) {
+        init(level: FeatureLevel = .newest, _ change: (inout ProjectSettings) -> Void = { _ in }) {
+            world.done(.raiseLevel(to: level))
             (ana, wei) = (world.agent("ana"), world.agent("wei"))
             chief = world.agent("chief", isAdmin: true)
             project = world.project([ana, wei], change)
             world.show(ana, wei)
             session = world.write(project, user: 1)
+            guard level.has(.answerFirst) else { return }
+            let reply = OutboxID(world.done(.reply(session, by: ana, text: "hello")))
+            world.done(.startSending([reply], epoch: world.state.epoch))
+            world.done(.finishSending(reply, epoch: world.state.epoch, .sent(messageID: 6)))
+            world.write(project, user: 1)
         }
 
         var current: Session { world.state.session(session)! }
@@ -53,7 +60,7 @@ import Wire
         #expect(team.world.owner(third) == nil)
         team.snooze(seconds: 5)
         #expect(team.world.owner(third) == team.ana)
-        #expect(team.world.state.openCount(of: team.ana) == 1)
+        #expect(team.world.state.load(of: team.ana) == 1)
         #expect(team.world.state.projectLoads(at: team.world.time)[0].snoozedSessions == 1)
         try team.check()
         team.pass(seconds: 5, team.ana, team.wei)
@@ -64,20 +71,24 @@ import Wire
         try team.check()
     }
 
-    @Test func `Auto-completion restarts after a snooze, which a reply does not end`() throws {
+    @Test func `Auto-completion restarts when a woken session is opened; a reply ends no snooze`()
+        throws
+    {
         var team = Team { $0.timers.completeMilliseconds = 3000 }
         team.snooze(seconds: 10)
         team.world.done(.reply(team.session, by: team.ana, text: "tomorrow"))
         #expect(team.current.isSnoozed)
-        team.pass(seconds: 12, team.ana)
+        team.pass(seconds: 20, team.ana)
+        team.world.done(.phone(.opened(team.session, by: team.ana)))
+        team.pass(seconds: 2, team.ana)
         #expect(team.current.state == .assigned && !team.current.isSnoozed)
         team.pass(seconds: 1, team.ana)
         #expect(team.lastItem == .autoCompleted)
         try team.check()
     }
 
-    @Test func `The first-reply timer restarts after a snooze`() throws {
-        var team = Team { $0.timers.firstReplyMilliseconds = 3000 }
+    @Test func `At level 7, the first-reply timer restarts after a snooze`() throws {
+        var team = Team(level: .seventh) { $0.timers.firstReplyMilliseconds = 3000 }
         team.snooze(seconds: 10)
         team.pass(seconds: 12, team.ana, team.wei)
         #expect(team.current.owner == team.ana)
@@ -99,11 +110,14 @@ import Wire
         try team.check()
     }
 
-    @Test func `An offline agent keeps a snoozed session until it wakes`() throws {
-        var team = Team { $0.timers.goneMilliseconds = 2000 }
+    @Test(arguments: [(FeatureLevel.seventh, 9), (.eighth, 11)])
+    func `An offline agent keeps a snoozed session until it is due`(
+        level: FeatureLevel, seconds: Int
+    ) throws {
+        var team = Team(level: level) { $0.timers.goneMilliseconds = 2000 }
         team.snooze(seconds: 10)
         team.world.hide(team.ana)
-        team.pass(seconds: 9, team.wei)
+        team.pass(seconds: seconds, team.wei)
         #expect(team.current.owner == team.ana)
         team.pass(seconds: 1, team.wei)
         #expect(team.current.owner == team.wei && team.current.wokeAt != nil)
@@ -111,8 +125,8 @@ import Wire
         try team.check()
     }
 
-    @Test func `A session that wakes while nobody is online waits in the queue`() throws {
-        var team = Team()
+    @Test func `At level 7, a session that wakes while nobody is online joins the queue`() throws {
+        var team = Team(level: .seventh)
         team.world.done(.reply(team.session, by: team.ana, text: "tomorrow"))
         team.snooze(seconds: 3)
         for agent in [team.ana, team.wei] { team.world.hide(agent) }

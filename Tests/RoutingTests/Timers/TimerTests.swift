@@ -239,11 +239,11 @@ let timerLevels: [FeatureLevel] = [.sixth, .newest]
         world.done(
             .setMembers(
                 project, by: nil, others.map { Member(agent: $0, permissions: .reply) }))
-        #expect(world.state.openCount(of: agents[0]) == 6)
+        #expect(world.state.load(of: agents[0]) == 6)
         // The time of these is over in the entry that gives them away.
         world.time = world.time.adding(milliseconds: 1)
         world.apply(.advance)
-        #expect(others.reduce(0) { $0 + world.state.openCount(of: $1) } == count)
+        #expect(others.reduce(0) { $0 + world.state.load(of: $1) } == count)
         #expect(!world.decisions.contains { $0.cause == .unanswered })
         world.state.checkInvariants()
     }
@@ -344,8 +344,8 @@ let timerLevels: [FeatureLevel] = [.sixth, .newest]
         world.done(.setAway(agents[1], false))
         world.hide(agents[0])
         pass(&world, seconds: 900, receiving([agents[1]]))
-        #expect(world.state.openCount(of: agents[0]) == 0)
-        #expect(world.state.openCount(of: agents[1]) == 200)
+        #expect(world.state.load(of: agents[0]) == 0)
+        #expect(world.state.load(of: agents[1]) == 200)
         world.state.checkInvariants()
     }
 

@@ -150,6 +150,7 @@ extension RoutingState {
             removeSignIn(desks[desk].signIns[0])
         }
         desks[desk].account.lastSignIn = now.time
+        noteActivity(of: id)
         draft.desks.note(desk)
         keep(
             SignIn(

@@ -17,6 +17,8 @@ struct AgentDesk: Equatable, Sendable {
         var count: Int
         /// How many of them are snoozed.
         var snoozed = 0
+        /// How many of them are quiet.
+        var quiet = 0
     }
     /// The account.
     var account: Agent
@@ -24,6 +26,8 @@ struct AgentDesk: Equatable, Sendable {
     private(set) var open = OrderedSet<OpenSession>()
     /// The open sessions that are snoozed.
     private(set) var snoozed = OrderedSet<OpenSession>()
+    /// The open sessions that were answered so long ago that they take up no capacity.
+    private(set) var quiet = OrderedSet<OpenSession>()
     /// Open sessions by project, ascending; none with 0.
     private(set) var openCounts: [OpenCount] = []
     /// Completed sessions that the agent owned last; no set is empty.
@@ -34,6 +38,8 @@ struct AgentDesk: Equatable, Sendable {
     var connections: [Connection.Key] = []
     /// What their pages are worth together.
     var pages = Pages()
+    /// Whether somebody sits in front of them.
+    var activity = Activity()
     /// Hashes of the cookies of living sign-ins, in order of sign-in.
     var signIns: [Text] = []
     /// Sessions that wait for a first reply, ascending by project.
@@ -52,15 +58,37 @@ struct AgentDesk: Equatable, Sendable {
         openCounts.first { $0.project == project }?.snoozed ?? 0
     }
 
-    /// How many sessions take up capacity: the open ones that are not snoozed.
+    /// How many sessions are open and not snoozed.
     var activeCount: Int { open.count - snoozed.count }
 
-    /// How many sessions take up capacity in a project.
+    /// How many sessions are open and not snoozed in a project.
     func activeCount(in project: ProjectID) -> Int {
         for entry in openCounts where entry.project == project {
             return entry.count - entry.snoozed
         }
         return 0
+    }
+
+    /// How many sessions count towards `openLimit`.
+    var busyCount: Int { activeCount - quiet.count }
+
+    /// How many sessions count towards a project's `openLimit`.
+    func busyCount(in project: ProjectID) -> Int {
+        for entry in openCounts where entry.project == project {
+            return entry.count - entry.snoozed - entry.quiet
+        }
+        return 0
+    }
+
+    /// Sets whether one of the agent's open sessions is quiet. Returns whether that is a change.
+    @discardableResult
+    mutating func setQuiet(_ isQuiet: Bool, _ session: SessionID, of project: ProjectID) -> Bool {
+        let key = OpenSession(project: project, session: session)
+        guard isQuiet ? quiet.insert(key) : !quiet.isEmpty && quiet.remove(key) else {
+            return false
+        }
+        openCounts[openCounts.firstIndex { $0.project == project }!].quiet += isQuiet ? 1 : -1
+        return true
     }
 
     /// One of the agent's open sessions is snoozed or wakes.
@@ -96,6 +124,7 @@ struct AgentDesk: Equatable, Sendable {
 
     /// A session is the agent's no more.
     mutating func remove(_ session: SessionID, of project: ProjectID) {
+        setQuiet(false, session, of: project)
         let wasThere = open.remove(OpenSession(project: project, session: session))
         precondition(wasThere, "a session is taken from an agent who does not have it")
         let index = openCounts.firstIndex { $0.project == project }!
@@ -124,6 +153,7 @@ struct AgentDesk: Equatable, Sendable {
         }
         let since = pages.uselessSince(at: time, graceMilliseconds: graceMilliseconds)
         if since != nil { reasons.insert(.notReceiving) }
+        if activity.isIdle { reasons.insert(.idle) }
         return (reasons, since)
     }
 }

@@ -10,6 +10,11 @@ extension RoutingState {
             guard let desk = deskSlots[lease.agent], desks[desk].account.isActive else { continue }
             let known = connections[key]
             confirmShown(by: lease, after: known)
+            if lease.isVisible, known?.hiddenSince != nil {
+                noteActivity(of: lease.agent)
+            } else if let ago = lease.touchedMillisecondsAgo {
+                noteActivity(of: lease.agent, millisecondsAgo: Int64(ago))
+            }
             let since = now.time.adding(milliseconds: -Int64(lease.hiddenMilliseconds))
             let connection = Connection(
                 key: key, node: node, agent: lease.agent,
@@ -64,6 +69,7 @@ extension RoutingState {
     /// The agent says whether they take new sessions.
     mutating func setAway(_ id: AgentID, _ isAway: Bool) -> Outcome {
         guard let desk = deskSlots[id] else { return .refused(.notFound) }
+        noteActivity(of: id)
         guard desks[desk].account.isAway != isAway else { return .done(id: id.rawValue) }
         desks[desk].account.isAway = isAway
         if isAway { endPhoneAvailability(of: desk) }

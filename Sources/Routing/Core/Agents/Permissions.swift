@@ -25,20 +25,21 @@ extension RoutingState {
 
     /// Whether an agent may find and read a session.
     ///
-    /// *reply*: own, waiting, the bot's, and completed ones last owned. *view* and *manage*: all.
+    /// *reply*: own, waiting, the bot's, and completed ones last owned or of own customers.
+    /// *view* and *manage*: all.
     public func canSee(_ agent: AgentID, _ id: SessionID) -> Bool {
         guard let project = sessions.project(of: id) else { return false }
-        return canSee(agent, in: project, sessions.standing(of: id)!)
+        return canSee(agent, id, in: project, sessions.standing(of: id)!)
     }
 
     /// Whether an agent may find and read a session as it is.
     func canSee(_ agent: AgentID, _ session: Session) -> Bool {
         let holder = session.state == .completed ? session.lastOwner : session.owner
-        return canSee(agent, in: session.project, (session.state, holder))
+        return canSee(agent, session.id, in: session.project, (session.state, holder))
     }
 
     private func canSee(
-        _ agent: AgentID, in project: ProjectID,
+        _ agent: AgentID, _ id: SessionID, in project: ProjectID,
         _ standing: @autoclosure () -> (state: Session.State, agent: AgentID?)
     ) -> Bool {
         let permissions = permissions(of: agent, in: project)
@@ -47,7 +48,10 @@ extension RoutingState {
         let (state, holder) = standing()
         switch state {
         case .unassigned, .bot: return true
-        case .assigned, .completed: return holder == agent
+        case .assigned: return holder == agent
+        case .completed:
+            return holder == agent
+                || coveredSessions(of: agent, in: roomSlots[project]!)?.contains(id) == true
         }
     }
 }

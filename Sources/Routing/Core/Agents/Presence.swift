@@ -10,6 +10,8 @@ public enum Presence: UInt8, Hashable, Sendable, CaseIterable {
     case away = 2
     /// No console connection, or not signed in.
     case offline = 3
+    /// At a visible page, but has done nothing while a customer waited.
+    case idle = 4
 }
 
 /// A console connection and its lease.

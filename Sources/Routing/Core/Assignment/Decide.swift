@@ -35,8 +35,8 @@ extension RoutingState {
     private func status(of member: Team.Member, in slot: Int, at time: LogTime) -> AgentStatus {
         let index = member.agentIndex
         var status = AgentStatus()
-        status.open = desks[index].activeCount
-        status.openInProject = desks[index].activeCount(in: rooms[slot].project.id)
+        status.open = desks[index].busyCount
+        status.openInProject = desks[index].busyCount(in: rooms[slot].project.id)
         status.openLimit = desks[index].account.openLimit
         status.lastAssignment = desks[index].load.lastIndex
         let ownRate = desks[index].account.newPerMinute

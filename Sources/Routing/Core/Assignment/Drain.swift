@@ -66,8 +66,10 @@ extension RoutingState {
                     limit = limits[group] ?? backlogLimit(for: group, in: slot, at: now.time)
                     limits[group] = limit
                 }
-                if known[index]!.hasAgent(
-                    pool: rooms[slot].team.poolMask(kind.pool), excluded: kind.excluded,
+                let pool = rooms[slot].team.poolMask(kind.pool)
+                let isTransferred = kind.terms.poolTransferTime != nil
+                if known[index]!.of(pool: pool, isTransferred: isTransferred).hasAgent(
+                    pool: pool, excluded: kind.excluded,
                     ownAgents: kind.terms.ownAgents, backlogLimit: limit,
                     needsPresentAgent: kind.needsPresentAgent, waitingSince: waiting.waitingSince,
                     at: now.time)

@@ -101,7 +101,8 @@ extension RoutingState {
             return
         }
         if id == 0 {
-            rooms[slot].fairShare!.backlog.open(at: now.index)
+            let reading = level.has(.backlogShifts) ? rooms[slot].businessTime(at: now.time) : nil
+            rooms[slot].fairShare!.backlog.open(at: now.index, businessTime: reading)
             noteFairShare(slot)
         }
         session.lead.backlog = rooms[slot].fairShare!.backlog.id
@@ -113,17 +114,18 @@ extension RoutingState {
 
     /// The limit for the backlog's leads of a group; nil if nothing is held.
     func backlogLimit(for group: Backlog.Group, in slot: Int, at time: LogTime) -> Backlog.Limit? {
+        let terms = backlogTerms(in: slot, at: time)
         guard let backlog = rooms[slot].fairShare?.backlog,
-            backlog.periodEnd(
-                length: rooms[slot].project.settings.backlogMilliseconds,
-                opening: openingTime(in: slot, at: time), now: time) != nil
+            let start = backlog.start(under: terms, now: time)
         else { return nil }
+        let length = rooms[slot].project.settings.backlogMilliseconds
+        let expected = Shift.expected(among: rooms[slot].shifts, from: start, length: length)
         let team = rooms[slot].team
         let waiting = rooms[slot].queue.classes.filter {
             $0.kind.terms.backlog == backlog.id
                 && Backlog.Group($0.kind.pool, $0.kind.terms.ownAgents, in: team) == group
         }.map { ($0.kind.terms.ownAgents, $0.places.count) }
-        return backlog.limit(in: group, waiting: waiting, team)
+        return backlog.limit(in: group, waiting: waiting, team, expected: expected)
     }
 
     /// Whether an agent has had their share of the backlog's sessions with a pool and these terms.
@@ -153,9 +155,40 @@ extension RoutingState {
     }
 
     private mutating func beginBacklogPeriod(in slot: Int) {
-        let length = rooms[slot].project.settings.backlogMilliseconds
-        let opening = openingTime(in: slot, at: now.time)
-        rooms[slot].fairShare!.backlog.beginPeriod(length: length, opening: opening, now: now.time)
+        let terms = backlogTerms(in: slot, at: now.time)
+        rooms[slot].fairShare!.backlog.beginPeriod(under: terms, now: now.time)
+    }
+
+    /// With a reply target, the first lead is held for at most half of it, which leaves its agent
+    /// the other half.
+    private func backlogTerms(in slot: Int, at time: LogTime) -> Backlog.Terms {
+        var deadline: LogTime?
+        if level.has(.backlogShifts),
+            let target = rooms[slot].project.settings.replyTargetMilliseconds
+        {
+            let start = max(
+                rooms[slot].fairShare?.backlog.firstWait ?? 0, rooms[slot].clock.targetFrom)
+            deadline = rooms[slot].moment(ofBusinessTime: start + target / 2)
+        }
+        return Backlog.Terms(
+            length: rooms[slot].project.settings.backlogMilliseconds,
+            opening: openingTime(in: slot, at: time), deadline: deadline)
+    }
+
+    /// Notes whether a member is present, for the mode `fairShare`.
+    mutating func updateShift(of agent: AgentID, isPresent: Bool, in slot: Int) {
+        var shift: Shift?
+        if level.has(.backlogShifts), rooms[slot].fairShare != nil,
+            rooms[slot].team.member(agent) != nil
+        {
+            shift = rooms[slot].shifts[agent] ?? Shift()
+            shift?.update(isPresent: isPresent, at: now.time)
+        }
+        if shift == Shift() { shift = nil }
+        guard shift != rooms[slot].shifts[agent] else { return }
+        rooms[slot].shifts[agent] = shift
+        draft.applied.write(
+            .shift, rooms[slot].project.id.rawValue, agent.rawValue, as: shift?.encodedAlone())
     }
 
     /// The start of the present business hours, or else of the next. Nil if the project has none,
@@ -171,8 +204,9 @@ extension RoutingState {
     }
 
     mutating func scheduleBacklog(in slot: Int) {
-        let length = rooms[slot].project.settings.backlogMilliseconds
-        let end = rooms[slot].fairShare?.backlog.periodStart?.adding(milliseconds: length)
+        let end = rooms[slot].fairShare?.backlog.periodStart.map {
+            backlogTerms(in: slot, at: now.time).end(after: $0)
+        }
         expiries.set(.backlog(rooms[slot].project.id), end)
     }
 

@@ -78,7 +78,7 @@ extension RoutingState {
         var session = sessions[first.places.first!.session]!
         let isQueued = session.state == .unassigned
         if isQueued { rooms[slot].queue.remove(session) }
-        (session.pool, session.routingTag) = (nil, nil)
+        session.leavePool()
         if isQueued { rooms[slot].queue.insert(session) }
         scheduleRestriction(id, in: slot)
         noteDrain(slot)

@@ -14,6 +14,8 @@ extension RoutingState {
         if isFresh {
             willRoute(&session)
             noteOwnAgents(of: &session, lastOwner: lastOwner, in: slot)
+        } else {
+            noteDedicatedAgent(of: &session, in: slot)
         }
         var choice = decide(
             AssignmentRequest(
@@ -58,6 +60,14 @@ extension RoutingState {
         }
     }
 
+    /// A session needs another agent, and the customer's dedicated agent comes first again.
+    func noteDedicatedAgent(of session: inout Session, in slot: Int) {
+        guard level.has(.dedicatedThroughout), rooms[slot].project.settings.dedicatedAgents else {
+            return
+        }
+        session.lead.dedicatedAgent = dedicatedAgent(of: session)
+    }
+
     /// The sessions of an agent who leaves are a backlog themselves. From level 7 on, they do not
     /// queue behind each other.
     private func mustQueue(_ cause: Decision.Cause, in slot: Int) -> Bool {
@@ -73,6 +83,7 @@ extension RoutingState {
         let decision = choice.decision
         let desk = deskSlots[decision.chosen!]!
         if case .some = decision.share { countLead(choice, &session, in: slot) }
+        if decision.chosen == actor { session.timer.isReminder = false }
         assign(&session, to: desk, in: slot)
         if decision.chosen != actor { notify(decision.chosen!, of: .assigned, in: session) }
         if decision.way == .named {
@@ -126,7 +137,10 @@ extension RoutingState {
         session.timer.stop()
         forgetUntold(&session)
         if session.isAnswered { wake(session, in: roomSlots[session.project]!) }
-        if session.isSnoozed { cancelSnooze(&session) }
+        if session.isSnoozed {
+            cancelSnooze(&session)
+            session.timer.isReminder = level.has(.reminders)
+        }
         if unopenedCount > 0 { forgetOpening(of: session.id, by: session.owner!) }
         desks[desk].remove(session.id, of: session.project)
         session.owner = nil
@@ -202,12 +216,15 @@ extension RoutingState {
     /// Keeps a changed session.
     mutating func store(_ session: Session) {
         let slot = roomSlots[session.project]!
-        // Without a reply target, the session need not be copied to update its timer.
-        if session.targetTimer == nil, rooms[slot].project.settings.replyTargetMilliseconds == nil {
+        // Usually the session need not be copied to update its timers.
+        if session.targetTimer == nil, rooms[slot].project.settings.replyTargetMilliseconds == nil,
+            isAgeCurrent(of: session)
+        {
             return store(timed: session, in: slot)
         }
         var session = session
         runTargetTimer(of: &session, in: slot)
+        age(&session, in: slot)
         store(timed: session, in: slot)
     }
 
@@ -221,6 +238,7 @@ extension RoutingState {
             scheduleTarget(slot)
         }
         indexTimers(of: session, in: slot)
+        if session.state == .completed || !records.covered.isEmpty { updateCover(of: session) }
         if undelivered.update(session) {
             draft.applied.events.append(.undeliveredChanged(session.id))
         }

@@ -137,8 +137,8 @@ extension RoutingState {
         let reasons = candidate.reasons
         var ideas: [Release] = []
         if reasons.contains(.atCapacity) {
-            ideas.append(.openLimit(agent, UInt32(clamping: desks[desk].activeCount + 1)))
-            let here = desks[desk].activeCount(in: rooms[slot].project.id)
+            ideas.append(.openLimit(agent, UInt32(clamping: desks[desk].busyCount + 1)))
+            let here = desks[desk].busyCount(in: rooms[slot].project.id)
             ideas.append(.projectOpenLimit(UInt32(clamping: here + 1)))
         }
         if reasons.contains(.rateLimited) {
@@ -147,7 +147,7 @@ extension RoutingState {
             let limit = rooms[slot].project.settings.newPerMinute
             ideas.append(.projectNewPerMinute(max(recent, limit) + 1))
         }
-        if reasons.contains(.away) { ideas.append(.notAway(agent)) }
+        if !reasons.isDisjoint(with: [.away, .idle]) { ideas.append(.notAway(agent)) }
         if reasons.contains(.notReceiving)
             || reasons.intersection([.unopened, .offline]) == .unopened
         {
@@ -189,7 +189,9 @@ extension RoutingState {
         case .openLimit(let agent, let limit): desks[deskSlots[agent]!].account.openLimit = limit
         case .newPerMinute(let agent, let limit):
             desks[deskSlots[agent]!].account.newPerMinute = limit
-        case .notAway(let agent): desks[deskSlots[agent]!].account.isAway = false
+        case .notAway(let agent):
+            desks[deskSlots[agent]!].account.isAway = false
+            desks[deskSlots[agent]!].activity.isIdle = false
         case .pageVisible(let agent): desks[deskSlots[agent]!].pages = .one
         case .online(let agent): desks[deskSlots[agent]!].assumeOnline(at: moment)
         case .activated(let agent):
@@ -243,6 +245,7 @@ extension AgentDesk {
     /// As if the agent had signed in and showed a page.
     fileprivate mutating func assumeOnline(at time: LogTime) {
         account.lastSignIn = account.lastSignIn ?? time
+        activity.isIdle = false
         if signIns.isEmpty { signIns = [""] }
         if connections.isEmpty { connections = [Connection.Key(incarnation: 0, number: 0)] }
         pages = .one

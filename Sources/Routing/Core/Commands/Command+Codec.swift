@@ -60,6 +60,7 @@ enum CommandTag: UInt8, CaseIterable {
     case forgetFiles = 141
     case barSeen = 190
     case renewHiddenLeases = 191
+    case renewTouchedLeases = 195
     case resetTime = 210
     case reportIntake = 211
     case send = 170
@@ -106,6 +107,12 @@ extension Command {
             writer.varint(UInt64(clicks.count))
             for click in clicks { writer.put(FingerprintedClick(click)) }
         case .clicks(let clicks): writer.put(.clicks, clicks)
+        case .renewLeases(let node, let incarnation, let leases) where leases.reportTouches:
+            writer.put(.renewTouchedLeases, node, incarnation, leases)
+            for lease in leases {
+                writer.put(lease.hiddenMilliseconds)
+                writer.put(lease.touchedMillisecondsAgo)
+            }
         case .renewLeases(let node, let incarnation, let leases) where leases.tellHiddenTimes:
             writer.put(.renewHiddenLeases, node, incarnation, leases)
             for lease in leases { writer.put(lease.hiddenMilliseconds) }
@@ -236,7 +243,8 @@ extension Command: Coded {
         case .updatePool: self = .updatePool(try r.take(), by: try r.take(), try r.take())
         case .removePool: self = .removePool(try r.take(), by: try r.take())
         case .setMembersHandingOver: self = try Command(handingOverFrom: &r)
-        case .renewLeases, .renewHiddenLeases: self = try Command(leases: tag, from: &r)
+        case .renewLeases, .renewHiddenLeases, .renewTouchedLeases:
+            self = try Command(leases: tag, from: &r)
         case .bar, .barSeen:
             self = .bar(
                 try r.take(), of: try r.take(), by: try r.take(), try r.take(),
@@ -314,12 +322,14 @@ extension Command: Coded {
         let (node, incarnation): (UInt64, UInt64) = (try r.take(), try r.take())
         let start = r.offset
         var leases: [Lease] = try r.take()
-        if tag == .renewHiddenLeases {
-            for index in leases.indices { leases[index].hiddenMilliseconds = try r.take() }
-            guard leases.tellHiddenTimes else {
-                throw WireError(.badValue("leases"), offset: start)
-            }
+        for index in leases.indices where tag != .renewLeases {
+            leases[index].hiddenMilliseconds = try r.take()
+            if tag == .renewTouchedLeases { leases[index].touchedMillisecondsAgo = try r.take() }
         }
+        let expected: CommandTag =
+            leases.reportTouches
+            ? .renewTouchedLeases : leases.tellHiddenTimes ? .renewHiddenLeases : .renewLeases
+        guard tag == expected else { throw WireError(.badValue("leases"), offset: start) }
         self = .renewLeases(node: node, incarnation: incarnation, leases)
     }
 

@@ -20,7 +20,8 @@ extension Command {
         case .clicks(let clicks) where clicks.haveTracking: Traits(.fourth, isIdempotent: true)
         case .clicks(let clicks):
             Traits(clicks.haveFingerprints ? .second : .first, isIdempotent: true)
-        case .renewLeases(_, _, let leases): Traits(leases.tellHiddenTimes ? .second : .first)
+        case .renewLeases(_, _, let leases):
+            Traits(leases.reportTouches ? .eighth : leases.tellHiddenTimes ? .second : .first)
         case .closeConnections, .startSending: Traits(.first)
         case .finishSending(_, _, let result): Traits(result.level)
         case .forgetFiles: Traits(.second, isIdempotent: true)

@@ -181,6 +181,8 @@ public struct Lease: Hashable, Sendable {
     /// For how long a hidden page has been so, where the cluster does not know: milliseconds. From
     /// the second level on.
     public var hiddenMilliseconds: UInt32 = 0
+    /// How long ago the agent touched the page, if that is not reported yet (level 8).
+    public var touchedMillisecondsAgo: UInt32?
     /// A lease of these parts.
     public init(
         connection: UInt64, agent: AgentID, isVisible: Bool, mayNotify: Bool = false,
@@ -197,4 +199,5 @@ public struct Lease: Hashable, Sendable {
 extension [Lease] {
     /// Whether any says for how long its page has been hidden, which the first level can't.
     var tellHiddenTimes: Bool { contains { $0.hiddenMilliseconds > 0 } }
+    var reportTouches: Bool { contains { $0.touchedMillisecondsAgo != nil } }
 }

@@ -66,6 +66,12 @@ extension Command {
         return (id, agent)
     }
 
+    /// The agent who replies in a session, opens it, or changes its owner or state.
+    var workingAgent: AgentID? {
+        // An update is the most frequent command, and its traits take a copy of its message.
+        if case .update = self { nil } else { deed?.by }
+    }
+
     /// What a person does with one session, and who.
     var deed: (session: SessionID, by: AgentID)? {
         let traits = unconditional.traits

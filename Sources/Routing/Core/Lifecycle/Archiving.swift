@@ -121,6 +121,7 @@ extension RoutingState {
         didDeleteAccount(account.id)
         removeStaffAccounts(of: account.id)
         removeLostSessions(of: account.id)
+        keep(Activity(), of: desk)
         deleteReplies(of: account.id)
         removeMentions(of: account.id) { _ in true }
         for token in apiTokens where token.agent == account.id {

@@ -146,6 +146,7 @@ extension RoutingState {
         if session.needsManager { rooms[slot].alerted.insert(session.id) }
         rooms[slot].unanswered.update(session)
         _ = rooms[slot].timers.update(session)
+        rooms[slot].aging.update(session)
         if session.isUntold { untold.insert(session.id) }
         if let resting = session.restingPlace { rooms[slot].resting.insert(resting) }
         guard session.state == .assigned else {
@@ -154,6 +155,7 @@ extension RoutingState {
         }
         guard let owner = session.owner, let desk = deskSlots[owner] else { throw Self.orphan }
         desks[desk].add(session.id, of: session.project)
+        desks[desk].setQuiet(session.timer.isQuiet, session.id, of: session.project)
         if let snooze = session.snooze {
             desks[desk].setSnoozed(true, session.id, of: session.project)
             expiries.set(.snooze(session.id), snooze.until)

@@ -134,6 +134,21 @@ extension RowTable {
                 state.rooms[slot].fairShare = try FairShare(
                     value: row.value, members: state.rooms[slot].project.members.map(\.agent))
             }
+        case .activity:
+            .owned(.major, journal: .copy, customerData: false) { state, row throws(WireError) in
+                let desk = try state.slot(ofOwner: AgentID(row.major))
+                state.desks[desk].activity = try Activity(alone: row.value)
+            }
+        case .shift:
+            .owned(.majorAndMinor, journal: .copy, customerData: false) {
+                state, row throws(WireError) in
+                let slot = try state.slot(ofOwner: ProjectID(row.major))
+                state.rooms[slot].shifts[AgentID(row.minor)] = try Shift(alone: row.value)
+            }
+        case .coveredSession:
+            .loaded(.major, journal: .copy, customerData: false) { state, row throws(WireError) in
+                state.records.covered[SessionID(row.major)] = try Membership(alone: row.value)
+            }
         case .lostSessions:
             .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
                 state.records.lostSessions[AgentID(row.major)] = try [LostSession](alone: row.value)

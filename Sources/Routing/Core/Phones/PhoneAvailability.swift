@@ -55,6 +55,7 @@ extension RoutingState {
     /// Applies `PhoneCommand.setAvailable`. Becoming available also ends the status away.
     mutating func setPhoneAvailability(_ agent: AgentID, _ seconds: UInt32) -> Outcome {
         guard let desk = deskSlots[agent] else { return .refused(.notFound) }
+        noteActivity(of: agent)
         guard seconds > 0 else {
             endPhoneAvailability(of: desk)
             return .done(id: agent.rawValue)

@@ -48,12 +48,15 @@ extension PhoneCommand: CommandFamily {
 
     func apply(to state: inout RoutingState) -> Outcome {
         switch self {
-        case .setAvailable(let agent, let seconds): state.setPhoneAvailability(agent, seconds)
-        // `RoutingState.apply` marks the session as opened, as after any command on a session.
+        case .setAvailable(let agent, let seconds):
+            return state.setPhoneAvailability(agent, seconds)
+        // `RoutingState.apply` ends the phone's countdown, as after any command on a session.
         case .opened(let id, let agent):
-            state.visible(id, to: agent) == nil ? .refused(.notFound) : .done(id: id.rawValue)
+            guard state.visible(id, to: agent) != nil else { return .refused(.notFound) }
+            state.endReminder(of: id, openedBy: agent)
+            return .done(id: id.rawValue)
         case .connectionLost(let incarnation, let number):
-            state.loseConnection(Connection.Key(incarnation: incarnation, number: number))
+            return state.loseConnection(Connection.Key(incarnation: incarnation, number: number))
         }
     }
 

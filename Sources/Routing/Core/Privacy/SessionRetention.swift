@@ -127,6 +127,7 @@ extension RoutingState {
 
     /// Deletes a completed session, and leaves a tombstone for its history.
     mutating func delete(_ session: Session) {
+        setCover(nil, of: session.id)
         let id = session.id
         forgetUndelivered(in: session)
         undelivered.remove(id)

@@ -16,6 +16,7 @@ struct DeskRecords: Equatable, Sendable {
     /// Oldest first, for the agents who have some.
     var lostSessions: [AgentID: [LostSession]] = [:]
     var staff = StaffAccounts()
+    var covered = CoveredSessions()
     /// Descriptions of the stored files, for the projects that have some.
     var files: [ProjectID: [StoredFileID: StoredFile]] = [:]
     /// How long sessions waited of late, where some did.

@@ -27,6 +27,10 @@ struct ProjectRoom: Equatable, Sendable {
     var blockOwners: [TelegramID: AgentID] = [:]
     /// How long customers have waited for their agents.
     var timers = ProjectTimers()
+    /// The long waits, and the answered sessions that still take up capacity.
+    var aging = AgingSessions()
+    /// When each member was present lately; empty unless the mode is `fairShare`.
+    var shifts: [AgentID: Shift] = [:]
     /// Agents who went while they had sessions, below level 7.
     var gone: GoneWatch?
     /// Every session.

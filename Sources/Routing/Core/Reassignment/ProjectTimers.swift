@@ -32,6 +32,13 @@ struct ProjectTimers: Equatable, Sendable {
             return end
         }
 
+        /// Sorts before every timer of this one's group, and after the previous group.
+        var groupStart: Running {
+            var first = self
+            first.start = .min
+            return first
+        }
+
         static func < (a: Running, b: Running) -> Bool {
             if a.group != b.group { return a.group < b.group }
             if a.start != b.start { return a.start < b.start }
@@ -89,6 +96,16 @@ struct ProjectTimers: Equatable, Sendable {
     /// The agents who have timers, in no order.
     var agents: [AgentID] { Array(running.keys) }
 
+    func hasTimers(_ agent: AgentID) -> Bool { running[agent] != nil }
+
+    /// Whether an agent has been warned about one of their sessions.
+    func isWarned(_ agent: AgentID) -> Bool {
+        let first = Running(
+            timer: .warned, isAlerted: false, start: .min, pausedStart: LogTime(milliseconds: 0),
+            session: SessionID(0))
+        return running[agent]?.firstNotBefore(first)?.timer == .warned
+    }
+
     /// The latest reading at which a timer, an absence or the clock itself began.
     var newestReading: Int64 {
         var newest = max(clock.time.elapsed, clock.absenceStart)
@@ -111,6 +128,7 @@ struct ProjectTimers: Equatable, Sendable {
         if session.timer.expired != nil || !lateEntries.isEmpty { updateLate(session) }
         let (old, new) = (entries[session.id], Self.entry(of: session))
         guard old != new else { return (nil, nil) }
+        let oldAgent = agentIfFirst(old, session.id)
         if let old {
             Self.forEachTimer(of: old, session.id) { running[old.agent]!.remove($0) }
             if running[old.agent]!.isEmpty { running[old.agent] = nil }
@@ -121,7 +139,7 @@ struct ProjectTimers: Equatable, Sendable {
                 running[new.agent, default: OrderedSet()].insert($0)
             }
         }
-        return (agentIfDue(old), agentIfDue(new))
+        return (oldAgent, agentIfFirst(new, session.id))
     }
 
     private mutating func updateLate(_ session: borrowing Session) {
@@ -132,13 +150,15 @@ struct ProjectTimers: Equatable, Sendable {
         if let new { late.insert(new.place, new.kind) }
     }
 
-    /// Nil in the usual case of a present agent with no limit for replies, for whom nothing is due.
-    @inline(__always) private func agentIfDue(_ entry: Entry?) -> AgentID? {
-        guard let entry else { return nil }
-        let isPlain =
-            entry.absence == .absence && !entry.hasFirstReply && !entry.hasOverdue
-            && !entry.hasOpening
-        return isPlain && attendance(of: entry.agent).absentSince == nil ? nil : entry.agent
+    /// An indexed entry's agent, if one of its timers is the first of its group. The others have no
+    /// effect on the agent's next step.
+    private func agentIfFirst(_ entry: Entry?, _ id: SessionID) -> AgentID? {
+        guard let entry, let timers = running[entry.agent] else { return nil }
+        var isFirst = false
+        Self.forEachTimer(of: entry, id) {
+            isFirst = isFirst || timers.firstNotBefore($0.groupStart) == $0
+        }
+        return isFirst ? entry.agent : nil
     }
 
     /// Whether a session that is in `late` stays there, but now waits for other colleagues.
@@ -153,13 +173,15 @@ struct ProjectTimers: Equatable, Sendable {
     }
 
     /// The step that is due first among an agent's sessions if nothing changes.
-    func nextStep(of agent: AgentID, _ policy: TimerPolicy) -> Step? {
+    func nextStep(of agent: AgentID, _ policy: TimerPolicy, _ engagement: Engagement) -> Step? {
         guard let timers = running[agent] else { return nil }
         let attendance = attendance(of: agent)
         var first: Step?
         var next = timers.first
         while let timer = next {
-            if let step = step(of: timer, attendance, policy),
+            let countdown = policy.countdown(
+                of: timer.timer, from: timer.start, attendance, engagement)
+            if let countdown, let step = step(of: timer, countdown),
                 first.map({ step.time < $0.time }) ?? true
             {
                 first = step
@@ -169,11 +191,7 @@ struct ProjectTimers: Equatable, Sendable {
         return first
     }
 
-    private func step(of timer: Running, _ attendance: Attendance, _ policy: TimerPolicy) -> Step? {
-        guard let countdown = policy.countdown(of: timer.timer, from: timer.start, attendance)
-        else {
-            return nil
-        }
+    private func step(of timer: Running, _ countdown: TimerPolicy.Countdown) -> Step? {
         var action = countdown.action
         var time =
             action == .resume ? LogTime(milliseconds: 0) : clock.time.moment(of: countdown.due)
@@ -206,7 +224,9 @@ struct ProjectTimers: Equatable, Sendable {
         entry.absence =
             session.timer.isOnHold ? .onHold : session.timer.warnedAt == nil ? .absence : .warned
         if waits, session.timer.expired == nil, !session.timer.isOutOfMoves {
-            entry.hasFirstReply = session.awaitsFirstReply && !session.timer.isOnHold
+            entry.hasFirstReply =
+                session.awaitsFirstReply && !session.timer.isOnHold
+                && !(session.isAnswered && session.isReminder)
             entry.hasOverdue = session.isOverdue
         }
         return entry

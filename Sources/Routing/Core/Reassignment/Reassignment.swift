@@ -10,7 +10,7 @@ extension RoutingState {
         updateTimerClocks()
         while budget > 0, !isBacklogged, let due = timerDeadlines.popDue(at: now.time) {
             let slot = roomSlots[due.project]!
-            let step = rooms[slot].timers.nextStep(of: due.agent, timerPolicy(in: slot))!
+            let step = nextStep(of: due.agent, in: slot)!
             budget -= decisionCost(in: slot)
             var session = sessions[step.session]!
             perform(step.action, on: &session, in: slot)
@@ -29,7 +29,12 @@ extension RoutingState {
             // No other agent could do more for these.
             forgetOpening(of: session.id, by: session.owner!)
             session.timer.openStart = nil
-        case .move(let reason): reassign(&session, because: reason, in: slot)
+        case .move(let reason):
+            let (agent, since) = (session.owner!, max(session.waitStart, session.assignedAt!))
+            noteDedicatedAgent(of: &session, in: slot)
+            reassign(&session, because: reason, in: slot)
+            if reason == .unanswered { noteIgnoring(by: agent, since: since, in: slot) }
+        case .markIdle: markIdle(session.owner!)
         case .alert: alertManagers(of: &session, waitingFor: session.owner!)
         case .warn:
             session.timer.warnedAt = timerReading(in: slot)
@@ -101,12 +106,12 @@ extension RoutingState {
         guard choice.decision.chosen == nil, let pool = session.pool,
             let end = restrictionEnd(of: pool, since: session.poolStart, in: slot), end <= now.time
         else { return choice }
-        (session.pool, session.routingTag) = (nil, nil)
+        session.leavePool()
         return chooseColleague(for: &session, because: reason, in: slot)
     }
 
-    /// Alerts managers, once per wait.
-    private mutating func alertManagers(of session: inout Session, waitingFor agent: AgentID) {
+    /// Alerts managers, once per wait. For a session in the queue, `agent` is `.automatic`.
+    mutating func alertManagers(of session: inout Session, waitingFor agent: AgentID) {
         guard !session.isAlerted else { return }
         session.isAlerted = true
         record(.alerted(noReplyFrom: agent), in: &session)

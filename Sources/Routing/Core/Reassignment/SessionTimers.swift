@@ -15,10 +15,19 @@ extension RoutingState {
     func deadline(of timer: TimerPolicy.Timer, from start: Int64, in session: Session) -> LogTime? {
         guard let slot = roomSlots[session.project], let agent = session.owner,
             let countdown = timerPolicy(in: slot).countdown(
-                of: timer, from: start, rooms[slot].timers.attendance(of: agent)),
-            case .move = countdown.action
+                of: timer, from: start, rooms[slot].timers.attendance(of: agent),
+                engagement(of: agent, in: slot))
         else { return nil }
-        return rooms[slot].timers.clock.time.moment(of: countdown.due)
+        switch countdown.action {
+        case .move, .markIdle: return rooms[slot].timers.clock.time.moment(of: countdown.due)
+        case .alert, .warn, .resume: return nil
+        }
+    }
+
+    /// What is due first among an agent's sessions in a project.
+    func nextStep(of agent: AgentID, in slot: Int) -> ProjectTimers.Step? {
+        rooms[slot].timers.nextStep(
+            of: agent, timerPolicy(in: slot), engagement(of: agent, in: slot))
     }
 
     func timerPolicy(in slot: Int) -> TimerPolicy {
@@ -58,13 +67,14 @@ extension RoutingState {
         session.timer.isOutOfMoves = false
         guard let offline = rooms[slot].timers.attendance(of: agent).offlineSince,
             let left = desks[deskSlots[agent]!].account.offlineSince, session.assignedAt! <= left,
-            !session.timer.isOnHold, !session.awaitsFirstReply
+            !session.timer.isOnHold, !session.awaitsFirstReply, !session.isReminder
         else { return }
         (session.timer.start, session.timer.pausedStart) = (offline, nil)
     }
 
     /// Brings the index up to date with a session that is being stored.
     mutating func indexTimers(of session: borrowing Session, in slot: Int) {
+        indexAge(of: session, in: slot)
         let lateCount = rooms[slot].timers.late.count
         if lateCount > 0, rooms[slot].timers.isRedirected(session) { noteDrain(slot) }
         let (old, new) = rooms[slot].timers.update(session)
@@ -79,11 +89,12 @@ extension RoutingState {
         guard level.has(.unifiedReassignment) else { return }
         timerDeadlines.set(
             Membership(agent: agent, project: rooms[slot].project.id),
-            rooms[slot].timers.nextStep(of: agent, timerPolicy(in: slot))?.time)
+            nextStep(of: agent, in: slot)?.time)
     }
 
     mutating func scheduleTimers(in slot: Int) {
         for agent in rooms[slot].timers.agents { scheduleTimers(of: agent, in: slot) }
+        scheduleAging(in: slot)
     }
 
     /// Level 7 was reached. The countdowns of the earlier levels end, and every timer starts now.
@@ -117,7 +128,7 @@ extension RoutingState {
         for agent in timers.agents {
             let key = Membership(agent: agent, project: rooms[slot].project.id)
             precondition(
-                timerDeadlines[key] == timers.nextStep(of: agent, timerPolicy(in: slot))?.time)
+                timerDeadlines[key] == nextStep(of: agent, in: slot)?.time)
         }
         precondition(timers.attendances.keys.allSatisfy { rooms[slot].team.member($0) != nil })
         // A state that was loaded and has applied nothing yet knows no time.
@@ -149,5 +160,16 @@ struct Membership: Hashable, Comparable, Sendable {
 
     static func < (a: Membership, b: Membership) -> Bool {
         a.agent != b.agent ? a.agent < b.agent : a.project < b.project
+    }
+}
+
+extension Membership: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.put(agent)
+        writer.put(project)
+    }
+
+    init(from reader: inout ByteReader) throws(WireError) {
+        self.init(agent: try reader.take(), project: try reader.take())
     }
 }

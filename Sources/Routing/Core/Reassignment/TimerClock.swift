@@ -81,8 +81,20 @@ extension RoutingState {
         guard level.has(.unifiedReassignment) else { return }
         let agent = desks[desk].account.id
         var attendance = rooms[slot].timers.attendance(of: agent)
-        attendance.update(absence(of: desk, in: slot), at: timerReading(in: slot))
+        let reasons = absence(of: desk, in: slot)
+        attendance.update(
+            reasons, at: reasons == .idle ? idleStart(of: desk, in: slot) : timerReading(in: slot))
         keep(rooms[slot].team.member(agent) == nil ? .unseen : attendance, of: agent, in: slot)
+        updateShift(of: agent, isPresent: reasons.isEmpty, in: slot)
+        // Even with the same attendance, the agent may have taken to their phone or left it.
+        if rooms[slot].timers.hasTimers(agent) { scheduleTimers(of: agent, in: slot) }
+    }
+
+    /// An agent who has become idle has been absent since their last activity.
+    private func idleStart(of desk: Int, in slot: Int) -> Int64 {
+        let limit = rooms[slot].project.settings.timers.goneMilliseconds ?? 0
+        let last = rooms[slot].timers.clock.time.reading(at: desks[desk].activity.at)
+        return max(last, timerReading(in: slot) - limit)
     }
 
     private mutating func keep(_ attendance: Attendance, of agent: AgentID, in slot: Int) {
@@ -92,7 +104,6 @@ extension RoutingState {
         draft.applied.write(
             .attendance, rooms[slot].project.id.rawValue, agent.rawValue, as: stored?.encodedAlone()
         )
-        scheduleTimers(of: agent, in: slot)
         noteStaffing(slot)
         if attendance.absentSince == nil { noteWorking(agent, in: slot) }
     }
@@ -179,6 +190,7 @@ extension RoutingState {
                     offlineSince: old.offlineSince.map { min($0, reading) })
                 keep(capped, of: agent, in: slot)
             }
+            scheduleTimers(in: slot)
             noteStaffing(slot)
         }
     }

@@ -141,6 +141,7 @@ extension RoutingState {
             unlistCompleted(session, in: slot)
             didReachAgents(chat)
             session.place = now.time
+            if session.isAnswered { session.wasAnswered = level.has(.answerFirst) }
             session.isAnswered = false
             session.forgetNeglect(byHand: false)
             willReopen(session)
@@ -336,6 +337,7 @@ extension RoutingState {
         session.answer = nil
         session.unread &+= 1
         noteWriting(in: &session)
+        age(&session, in: slot)
         session.last = Session.Preview(of: message, verdict, at: now.time, level: level)
         if level.has(.previewUpdates) { session.lastKey = message.messageID }
         if session.chatKind == .business, !arrival.isEdit {

@@ -264,7 +264,10 @@ extension RoutingState {
     ) -> Reasons {
         guard let member = rooms[slot].team.member(agent) else { return .cannotReply }
         let pool = rooms[slot].team.poolMask(session?.pool)
-        return assess(member, pool: pool, in: slot, at: time).reasons
+        let reasons = assess(member, pool: pool, in: slot, at: time).reasons
+        let ignoresScope = RoutingSettings(rooms[slot].project, level: level)
+            .ignoresScope(pool: pool, isTransferred: session?.poolTransferTime != nil)
+        return ignoresScope && member.pools & pool != 0 ? reasons.subtracting(.notInScope) : reasons
     }
 
     /// Why an agent may not claim a session: it is not waiting, a rule or the capacity forbids it,

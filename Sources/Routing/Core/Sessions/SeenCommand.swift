@@ -12,6 +12,10 @@ public enum SeenCommand: Hashable, Sendable {
     /// `SnoozeCommand.snooze` with the condition.
     case snooze(SessionID, by: AgentID, version: UInt64, seen: Int64, until: LogTime)
 
+    /// The value of `seen` for a caller who names none. The condition is then that the session is
+    /// answered (level 8).
+    public static let nothing = Int64.min
+
     /// The same action without the condition.
     public var action: Command {
         switch self {
@@ -48,7 +52,9 @@ extension RoutingState {
 
 extension SeenCommand: CommandFamily {
     var traits: CommandTraits {
-        CommandTraits(.fifth, by: condition.by, on: .session(condition.session))
+        CommandTraits(
+            condition.seen == Self.nothing ? .eighth : .fifth, by: condition.by,
+            on: .session(condition.session))
     }
 
     var forJournal: Command { Command(self) }
@@ -61,11 +67,21 @@ extension SeenCommand: CommandFamily {
         let (id, agent, version, seen) = condition
         // The action reports a session that is hidden, changed or completed.
         if let session = state.visible(id, to: agent), session.version == version,
-            session.state != .completed, session.writtenIndex > seen
+            session.state != .completed,
+            seen == Self.nothing ? wouldBury(session, in: state) : session.writtenIndex > seen
         {
             return .refused(.customerWrote)
         }
         return state.perform(action)
+    }
+
+    /// Whether the action would hide an unanswered session, unless it is refused anyway.
+    private func wouldBury(_ session: Session, in state: RoutingState) -> Bool {
+        if case .snooze = self, session.owner == nil || state.awaitsFirstAnswer(session) {
+            return false
+        }
+        return !session.isAnswered && session.state != .bot
+            && (session.owner == condition.by || state.isManager(condition.by, of: session.project))
     }
 
     enum Tag: UInt8, CaseIterable {

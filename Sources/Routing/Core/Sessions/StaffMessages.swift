@@ -11,6 +11,7 @@ extension RoutingState {
         let chat = Chat(project: rooms[slot].project.id, user: message.user)
         var session = latest[chat].flatMap { sessions[$0] } ?? holder(for: message, chat, in: slot)
         var item = StaffMessage(message, by: sender, isEdit: false)
+        if let agent = sender.agent { noteActivity(of: agent) }
         if AnswerRule.accepts(message, from: sender, update: update, in: session, at: level) {
             item.isAnswer = session.state != .completed
             answer(&session, with: item, in: slot)

@@ -17,6 +17,7 @@ extension RoutingState {
         }
         guard to == nil || to != session.owner else { return .refused(.wrongState) }
         let slot = roomSlots[session.project]!
+        if session.state != .unassigned { noteDedicatedAgent(of: &session, in: slot) }
         let answer =
             if let to {
                 name(to, for: session, isConfirmed: isConfirmed, in: slot).map(Router.Choice.init)
@@ -29,6 +30,11 @@ extension RoutingState {
             let (from, decision) = (session.owner, choice.decision)
             detach(&session, by: agent, in: slot)
             session.forgetNeglect(byHand: false)
+            if level.has(.poolTransferRules), let pool = session.pool,
+                !rooms[slot].team.members(of: pool).contains(where: { $0.agent == decision.chosen })
+            {
+                session.leavePool()
+            }
             carryOut(choice, &session, in: slot, by: agent)
             record(
                 .transferred(from: from, to: decision.chosen!, by: agent, remark: remark),
@@ -54,7 +60,8 @@ extension RoutingState {
             return .refused(.invalid("the pool of a transfer"))
         }
         let members = rooms[slot].team.members(of: pool)
-        guard members.contains(where: { $0.rules.isEmpty && $0.agent != from }) else {
+        let waived: Reasons = level.has(.poolTransferRules) ? .notInScope : []
+        guard members.contains(where: { $0.rules.isSubset(of: waived) && $0.agent != from }) else {
             return .refused(.noCandidate)
         }
         if session.state == .unassigned {

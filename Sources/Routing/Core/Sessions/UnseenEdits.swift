@@ -43,6 +43,6 @@ extension RoutingState {
         guard session.state == .completed else { return false }
         // The handover reopens such a session, but for a command only while a message would.
         if session.hadOnlyBotConversation { return asks == .command }
-        return isForBot || !lastAgentCanSee(session)
+        return isForBot || !editNotifiesLastAgent(of: session)
     }
 }

@@ -85,6 +85,7 @@ extension RoutingState {
             } else if canReply(agent, project) {
                 visible.add(desks[desk].completed[project])
                 visible.add(.agent(agent, project))
+                visible.add(coveredSessions(of: agent, in: slot))
                 if completedOnly { continue }
                 visible.add(rooms[slot].queue.sessions)
                 visible.add(desks[desk].openSessions(in: project))
@@ -141,6 +142,7 @@ extension RoutingState {
         if permissions.isDisjoint(with: [.view, .manage]) {
             counts.completed = desks[desk].completed[project]?.count ?? 0
             counts.completed += sessions.evicted[.agent(agent, project)].count
+            counts.completed += coveredSessions(of: agent, in: slot)?.count ?? 0
             counts.all = counts.mine + counts.snoozed + counts.waiting + counts.completed
         } else {
             let evicted = sessions.evicted[.project(project)].count
@@ -169,10 +171,18 @@ extension RoutingState {
 
     /// How many of an agent's open sessions a viewer may see, without the snoozed ones.
     public func openCount(of agent: AgentID, seenBy viewer: AgentID) -> Int {
-        guard let desk = deskSlots[agent] else { return 0 }
-        return desks[desk].openCounts.reduce(0) { sum, open in
-            agent == viewer || seesAllSessions(viewer, of: open.project)
-                ? sum + open.count - open.snoozed : sum
+        openCounts(of: agent, seenBy: viewer).reduce(0) { $0 + $1.count - $1.snoozed }
+    }
+
+    /// How many of those count towards `openLimit`.
+    public func load(of agent: AgentID, seenBy viewer: AgentID) -> Int {
+        openCounts(of: agent, seenBy: viewer).reduce(0) { $0 + $1.count - $1.snoozed - $1.quiet }
+    }
+
+    private func openCounts(of agent: AgentID, seenBy viewer: AgentID) -> [AgentDesk.OpenCount] {
+        guard let desk = deskSlots[agent] else { return [] }
+        return desks[desk].openCounts.filter {
+            agent == viewer || seesAllSessions(viewer, of: $0.project)
         }
     }
 

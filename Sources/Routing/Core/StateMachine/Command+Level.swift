@@ -43,6 +43,27 @@ extension RoutingState {
         }
         if level.introduces(.onlineTime) { beginOnlineTime() }
         if level.introduces(.sessionTimers) { beginTimers() }
+        if level.introduces(.protectiveDefaults) {
+            for slot in rooms.indices { migrateToEighth(slot) }
+        }
+    }
+
+    /// Gives a project the defaults that protect waiting customers, and starts the new timers.
+    private mutating func migrateToEighth(_ slot: Int) {
+        let before = rooms[slot].project.settings
+        rooms[slot].project.settings.reassignWhenAway = true
+        if before.botProgram.handoverCommands.isEmpty {
+            rooms[slot].project.settings.botProgram.handoverCommands =
+                BotProgramSettings.standard.handoverCommands
+        }
+        changed(slot)
+        for member in rooms[slot].team.members {
+            // The time in which the customers have waited so far says nothing about their agents.
+            noteActivity(of: member.agent)
+            updateAttendance(of: member.agentIndex, in: slot)
+        }
+        scheduleTimers(in: slot)
+        beginCovers(in: slot)
     }
 
     /// Nothing but accounts: a cluster that nobody uses yet has nothing to migrate, and nobody who

@@ -17,7 +17,7 @@ extension RoutingState {
             _ = copy.createAgent(by: nil, name, name, "", isAdmin: false)
         }
         plan(planned.projects) { _, name in
-            _ = copy.createProject(by: nil, ProjectSettings(name: name, botUsername: ""))
+            _ = copy.createProject(by: nil, .standard(name: name, botUsername: ""))
         }
         plan(planned.hooks.count) { place, name in
             copy.assumeHook(named: name, in: planned.hooks[place])

@@ -66,6 +66,7 @@ extension RoutingState {
         case .provisionalCustomer(let customer): endProvisionalTime(of: customer)
         case .chatRequest(let project): expireOldestRequest(of: project)
         case .backlog(let project): endBacklogPeriod(of: project)
+        case .aging(let project): endAging(in: project)
         }
     }
 }

@@ -99,6 +99,9 @@ extension RoutingState {
         precondition(session.isUntold == untold.contains(session.id))
         precondition(!session.isUntold || session.state != .completed)
         precondition(rooms[slot].timers.isCurrent(for: session))
+        precondition(rooms[slot].aging[session.id] == AgingSessions.Entry(session))
+        precondition(!session.isReminder || !(session.hasEnded || session.isSnoozed))
+        precondition(records.covered[session.id] == nil || session.state == .completed)
         precondition(session.timer.isEmpty || level.has(.unifiedReassignment))
         precondition(
             !session.hasEnded || (session.timer.start == 0 && session.timer.missedBy.isEmpty))
@@ -173,6 +176,10 @@ extension RoutingState {
         }
         precondition(desk.openCounts.reduce(0) { $0 + $1.count } == desk.open.count)
         precondition(desk.openCounts.reduce(0) { $0 + $1.snoozed } == desk.snoozed.count)
+        precondition(desk.openCounts.reduce(0) { $0 + $1.quiet } == desk.quiet.count)
+        precondition(
+            desk.quiet.ascending()
+                == desk.open.ascending().filter { sessions[$0.session]!.timer.isQuiet })
         precondition(desk.signIns.isEmpty || desk.account.isActive)
         precondition(desk.rooms == desk.rooms.sorted())
         precondition(desk.connections == desk.connections.sorted())
@@ -223,7 +230,7 @@ extension RoutingState {
             barring = [.rules, .load, .neverSignedIn]
         }
         return rooms[slot].team.members.contains { place in
-            let reasons = assess(place, in: slot, at: now.time).reasons
+            let reasons = assess(place, in: slot, at: now.time).reasons.subtracting(.notInScope)
             return reasons.isDisjoint(with: barring) || reasons.isFreeOnPhone
         }
     }

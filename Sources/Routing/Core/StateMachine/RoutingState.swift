@@ -131,6 +131,9 @@ public struct RoutingState: Sendable {
         let opened = unopenedCount == 0 ? nil : unopenedSession(of: command)
         let outcome = isReady ? performAudited(command) : .refused(.evicted)
         if let opened, outcome.isDone { noteOpened(opened.session, by: opened.by) }
+        if outcome.isDone, level.has(.idleAgents), let agent = command.workingAgent {
+            noteActivity(of: agent)
+        }
         if !cleanups.isEmpty { cleanUp() }
         if !draft.replyChanges.isEmpty { followReplies() }
         if !draft.replayedAnswers.isEmpty { replayAnswers() }
@@ -314,6 +317,7 @@ enum Expiry: Hashable, Comparable, Sendable {
     case provisionalCustomer(Chat)
     case chatRequest(ProjectID)
     case backlog(ProjectID)
+    case aging(ProjectID)
 }
 
 /// A moment at which a decision may turn out otherwise although nothing stored changes.

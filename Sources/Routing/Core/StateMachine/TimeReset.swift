@@ -119,6 +119,11 @@ extension RoutingState {
                 .init(agent: account.id, project: desks[desk].watches[place].project))
             scheduleReply(desk, place)
         }
+        var activity = desks[desk].activity
+        (activity.at, activity.ignoringSince) = (
+            min(activity.at, now.time), capped(activity.ignoringSince)
+        )
+        keep(activity, of: desk)
         scheduleWindow(desk)
         changePresence(of: desk) { _ in }
     }

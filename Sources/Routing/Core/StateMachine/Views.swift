@@ -61,9 +61,10 @@ extension RoutingState {
     public func openSessions(of agent: AgentID) -> [SessionID] {
         deskSlots[agent].map { desks[$0].open.ascending().map(\.session) } ?? []
     }
-    /// How many sessions an agent has open and not snoozed, over all projects.
-    public func openCount(of agent: AgentID) -> Int {
-        deskSlots[agent].map { desks[$0].activeCount } ?? 0
+    /// How many of an agent's sessions count towards `openLimit`, in one project or in all.
+    public func load(of agent: AgentID, in project: ProjectID? = nil) -> Int {
+        guard let desk = deskSlots[agent] else { return 0 }
+        return project.map(desks[desk].busyCount(in:)) ?? desks[desk].busyCount
     }
     /// How many sessions of a project an agent has open and not snoozed.
     public func openCount(of agent: AgentID, in project: ProjectID) -> Int {
@@ -174,13 +175,16 @@ extension RoutingState {
         let reasons = desks[desk].absence(at: time, graceMilliseconds: grace).reasons
         if !reasons.isDisjoint(with: [.offline, .neverSignedIn]) { return .offline }
         if reasons.contains(.away) { return .away }
-        return reasons.isEmpty ? .receiving : .hidden
+        return reasons.isEmpty ? .receiving : reasons == .idle ? .idle : .hidden
     }
 
     /// What the router would decide for a session now: for a waiting one as the drain would, for
     /// others as a transfer to "any" would. Changes nothing.
     public func question(_ id: SessionID, at time: LogTime) -> Decision? {
-        guard let session = sessions[id], let slot = roomSlots[session.project] else { return nil }
+        guard var session = sessions[id], let slot = roomSlots[session.project] else { return nil }
+        if session.state == .assigned, session.timer.expired == nil {
+            noteDedicatedAgent(of: &session, in: slot)
+        }
         let request = AssignmentRequest(
             session, cause: session.state == .unassigned ? .drain : .transfer,
             at: Moment(index: now.index, time: time), waitingSince: session.waitingSince,

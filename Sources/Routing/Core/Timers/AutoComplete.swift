@@ -69,7 +69,7 @@ extension RoutingState {
 extension Session {
     /// Since when an answered session rests, with its id; nil: it does not.
     var restingPlace: QueuePlace? {
-        guard state != .completed, state != .bot, isAnswered, !isSnoozed, !awaitsColleague, let last
+        guard state != .completed, state != .bot, isAnswered, !isSnoozed, !awaitsPerson, let last
         else { return nil }
         let since = max(last.at, assignedAt ?? last.at, restsFrom ?? last.at)
         return QueuePlace(since: since, session: id)

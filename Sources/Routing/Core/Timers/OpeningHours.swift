@@ -31,6 +31,7 @@ extension RoutingState {
         storeBusinessTime(slot)
         rooms[slot].openTimes = times
         scheduleTarget(slot)
+        scheduleBacklog(in: slot)
         draft.openTimes.note(slot)
         scheduleOpening(slot)
         noteDrain(slot)

@@ -19,10 +19,9 @@ extension RoutingState {
 
     /// Starts or pauses the timer of a session that is about to be stored.
     func runTargetTimer(of session: inout Session, in slot: Int) {
-        guard session.targetTimer?.isMissed != true else { return }
-        guard rooms[slot].project.settings.replyTargetMilliseconds != nil else {
-            return session.targetTimer = nil
-        }
+        let hasTarget = rooms[slot].project.settings.replyTargetMilliseconds != nil
+        if session.targetTimer?.isMissed == true, hasTarget || !level.has(.agingSessions) { return }
+        guard hasTarget else { return session.targetTimer = nil }
         let reading = rooms[slot].businessTime(at: now.time)
         guard let elapsed = elapsedTarget(of: session, in: slot) else {
             if session.targetStart != nil { session.targetTimer = .running(start: reading) }

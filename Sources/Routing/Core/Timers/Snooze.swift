@@ -28,6 +28,24 @@ extension RoutingState {
         }
     }
 
+    /// Whether an open session cannot be snoozed, because nobody has answered its customer yet.
+    public func awaitsFirstAnswer(_ session: Session) -> Bool {
+        level.has(.answerFirst) && !session.hasEnded && !session.isAnswered && !session.wasAnswered
+    }
+
+    /// An agent has opened a session, which ends its reminder if the session is theirs.
+    mutating func endReminder(of id: SessionID, openedBy agent: AgentID) {
+        guard var session = sessions[id], session.isReminder, session.owner == agent else { return }
+        session.timer.isReminder = false
+        if session.isAnswered, !session.awaitsColleague {
+            session.timer.endWait()
+            session.forgetNeglect(byHand: session.isByHand)
+            session.restsFrom = now.time
+            rest(session, in: roomSlots[session.project]!)
+        }
+        store(session)
+    }
+
     /// Snoozes an assigned session, or changes the time of its snooze.
     mutating func snooze(
         _ id: SessionID, by agent: AgentID, _ version: UInt64, until: LogTime
@@ -38,6 +56,7 @@ extension RoutingState {
         guard until > now.time, until <= latest else {
             return .refused(.invalid("the end of the snooze"))
         }
+        guard !awaitsFirstAnswer(session) else { return .refused(.notAnswered) }
         if !session.isSnoozed {
             let desk = deskSlots[session.owner!]!
             pauseReply(&session)
@@ -47,7 +66,7 @@ extension RoutingState {
             noteDrain(ofDesk: desk)
         }
         session.snooze = Snooze(since: now.time, until: until)
-        session.wokeAt = nil
+        (session.wokeAt, session.timer.isReminder) = (nil, false)
         expiries.set(.snooze(id), until)
         record(.snoozed(by: agent, until: until), in: &session)
         store(session)
@@ -83,12 +102,12 @@ extension RoutingState {
         rerouteIfOffline(&session)
     }
 
-    /// Wakes a session whose time has come. `rerouteWoken` follows after the drain, so that the
-    /// session cannot overtake the queue.
+    /// Wakes a session whose time has come. Below level 8, `rerouteWoken` follows after the drain,
+    /// so that the session cannot overtake the queue.
     mutating func endSnooze(of id: SessionID) {
         var session = sessions[id]!
         wakeUp(&session, by: .time)
-        draft.woken.append((id, session.version))
+        if !level.has(.reminders) { draft.woken.append((id, session.version)) }
         store(session)
     }
 
@@ -118,7 +137,10 @@ extension RoutingState {
         cancelSnooze(&session)
         if waker != .agent(owner) { session.wokeAt = now.time }
         // A customer's message or edit has a notification of its own.
-        if waker != .agent(owner), waker != .customer { notify(owner, of: .woke, in: session) }
+        if waker != .agent(owner), waker != .customer {
+            notify(owner, of: .woke, in: session)
+            session.timer.isReminder = level.has(.reminders) && waker != .lostAnswer
+        }
         rest(session, in: slot)
         resumeReply(&session, in: slot)
         restartTimer(of: &session)
@@ -126,9 +148,10 @@ extension RoutingState {
         record(.woke(waker), in: &session)
     }
 
-    /// A session that has to wait returns to its owner if they are the first to be available.
+    /// Below level 8, a session whose owner is offline is routed again as soon as it wakes.
     private mutating func rerouteIfOffline(_ session: inout Session) {
-        guard let owner = session.owner, !desks[deskSlots[owner]!].isOnline, !session.isOutOfReach,
+        guard !level.has(.reminders), let owner = session.owner, !desks[deskSlots[owner]!].isOnline,
+            !session.isOutOfReach,
             !hasPhonePeriod(owner, in: roomSlots[session.project]!)
         else { return }
         reroute(&session, from: owner)
@@ -146,4 +169,9 @@ extension RoutingState {
         precondition(
             !session.isSnoozed || session.replyDue == nil || level.has(.unifiedReassignment))
     }
+}
+
+extension Refusal {
+    /// The refusal to snooze a session in which nobody has answered yet.
+    public static let notAnswered = Refusal.invalid("not answered")
 }

@@ -145,7 +145,7 @@ extension RoutingState {
     mutating func restoreAnswer(in session: inout Session) {
         let slot = roomSlots[session.project]!
         // An earlier message is not the answer of the colleague who was asked for.
-        let goesOn = session.awaitsColleague && level.has(.unifiedReassignment)
+        let goesOn = session.awaitsPerson && level.has(.unifiedReassignment)
         markAnswered(&session, in: slot, endsWait: !goesOn)
         session.restsFrom = now.time
         rest(session, in: slot)

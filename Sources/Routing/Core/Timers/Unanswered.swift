@@ -104,7 +104,10 @@ extension RoutingState {
         guard level.has(.replyTarget) else { return }
         session.laterWaitStart = session.place == now.time ? nil : now.time
         session.targetTimer = nil
-        if session.isAnswered { session.timer.awaitsFirstReply = false }
+        if session.isAnswered {
+            session.timer.awaitsFirstReply = false
+            session.wasAnswered = level.has(.answerFirst)
+        }
         restartTimer(of: &session)
     }
 
@@ -116,9 +119,9 @@ extension RoutingState {
         awaitNewAnswer(&session, in: slot)
     }
 
-    /// Whether a completed session had an agent who can still read it, and so learns of an edit.
-    func lastAgentCanSee(_ session: Session) -> Bool {
-        session.lastOwner.map { canSee($0, session) } ?? false
+    /// Whether an edit in a completed session only notifies its last agent, as below level 8.
+    func editNotifiesLastAgent(of session: Session) -> Bool {
+        !level.has(.editsReopen) && session.lastOwner.map { canSee($0, session) } ?? false
     }
 
     /// The customer has asked for something without sending a message, and waits again.

@@ -22,7 +22,7 @@ extension RoutingState {
         // From level 6, such an edit has become a message instead.
         let lacksAgent =
             hasMenu(chat.project) && session.state == .completed && !session.isBotOnly
-            && !lastAgentCanSee(session)
+            && !editNotifiesLastAgent(of: session)
         guard session.state == .bot || session.hadOnlyBotConversation || lacksAgent else { return }
         guard var run = menuRun(of: session), run.place.delivery != .failed else {
             handOver(chat, HandoverRequest(.freeText))

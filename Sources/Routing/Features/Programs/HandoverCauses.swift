@@ -25,8 +25,7 @@ extension RoutingState {
                 let id = latestSession(project: chat.project, user: chat.user),
                 let session = sessions[id], !isWithPerson(chat)
             else { return nil }
-            // A completed session's last agent is notified of the edit.
-            let reachesAgent = session.state == .completed && lastAgentCanSee(session)
+            let reachesAgent = session.state == .completed && editNotifiesLastAgent(of: session)
             let isRequest = !level.has(.unseenEdits) || isEditedRequest(update)
             if isRequest, !reachesAgent, session.withholds(editOf: message.messageID) {
                 return .freeText

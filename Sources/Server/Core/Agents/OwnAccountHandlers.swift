@@ -67,7 +67,7 @@ struct OwnAccountHandlers: Handlers {
         let id = call.caller.agent
         guard let agent = state.agent(id) else { throw .notSignedIn }
         let status = API.OwnStatus(
-            open: state.openCount(of: id), openLimit: agent.openLimit,
+            open: state.load(of: id), openLimit: agent.openLimit,
             phone: API.PhoneStatus(of: id, in: state))
         let projects = state.memberships(of: id).filter {
             !state.permissions(of: id, in: $0).isEmpty

@@ -43,7 +43,7 @@ struct ProjectHandlers: Handlers {
     private func createProject(_ call: APICall) throws(Problem) {
         guard call.caller.isAdmin else { throw .forbidden }
         let body = try call.body(API.ProjectBody.self)
-        var settings = ProjectSettings(name: Text(""), botUsername: Text(""))
+        var settings = ProjectSettings.standard(name: "", botUsername: "")
         guard body.name != nil else { throw .invalidField("name", .required, "is missing.") }
         guard body.botUsername != nil else {
             throw .invalidField("botUsername", .required, "is missing.")

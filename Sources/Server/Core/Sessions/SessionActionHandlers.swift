@@ -60,12 +60,14 @@ struct SessionActionHandlers: Handlers {
         }
     }
 
-    /// The action with the condition that the field `seen` states. Without that field, it has none.
+    /// The action with the condition that the field `seen` states. Without that field, the
+    /// session must be answered.
     private func command(
         ifSeen field: String?, _ make: (Int64) -> SeenCommand
     ) throws(Problem) -> Command {
-        guard let index = try Self.index(seen: field) else { return make(0).action }
-        return .ifSeen(make(index))
+        if let index = try Self.index(seen: field) { return .ifSeen(make(index)) }
+        let command = make(SeenCommand.nothing)
+        return context.read { $0.level.has(.answerFirst) } ? .ifSeen(command) : command.action
     }
 
     /// The value of the field `seen`.

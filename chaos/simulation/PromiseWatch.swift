@@ -1,0 +1,68 @@
+import Routing
+import Wire
+
+/// Checks the promise of a project with untouched settings, as a manager would state it: while an
+/// agent is there, a waiting customer is answered, moved or in a manager's list within an hour. And
+/// nobody waits in the queue for an agent who has had nothing to do for ten minutes.
+struct PromiseWatch {
+    private static let hour: Int64 = 3_600_000
+    private static let tenMinutes: Int64 = 600_000
+
+    /// The time in which an agent was there, in milliseconds.
+    private var clock: Int64 = 0
+    private var wasStaffed = false
+    private var time = LogTime(milliseconds: 0)
+    /// The reading at which each waiting customer wrote, woke or was last moved.
+    private var waiting: [SessionID: Int64] = [:]
+
+    /// Takes the next entry. Returns the number of customers who were listed after a whole hour.
+    mutating func follow(
+        _ items: [NewItem], of project: Project, in state: RoutingState, at now: LogTime
+    ) throws(Violation) -> Int {
+        let standard = ProjectSettings.standard(
+            name: project.settings.name, botUsername: project.settings.botUsername)
+        guard project.settings == standard else { return 0 }
+        if wasStaffed { clock += now.milliseconds - time.milliseconds }
+        let present = project.members.map(\.agent).filter {
+            state.presence(of: $0, in: project.id, at: now) == .receiving
+        }
+        (time, wasStaffed) = (now, !present.isEmpty)
+        var listed = 0
+        for new in items {
+            let id = new.session
+            switch new.item.what {
+            case .inbound: waiting[id] = waiting[id] ?? clock
+            case .outbound(let reply) where reply.agent != .automatic: waiting[id] = nil
+            case .completed, .snoozed: waiting[id] = nil
+            case .alerted: if clock - (waiting[id] ?? clock) >= Self.hour { listed += 1 }
+            default: if new.item.assignee != nil, waiting[id] != nil { waiting[id] = clock }
+            }
+        }
+        // An entry does a limited amount of work, and leaves the rest to the next one.
+        guard state.nextDeadline.map({ now < $0 }) ?? true else { return listed }
+        let late = waiting.filter {
+            clock - $1 > Self.hour && !state.needsManager($0, in: project.id)
+        }
+        if let id = late.keys.min() {
+            throw Violation("session \(id) has waited an hour, and no manager sees it")
+        }
+        guard let queued = state.waiting(in: project.id, limit: 1).first else { return listed }
+        for agent in present where hasNothingToDo(agent, in: state) {
+            guard state.session(queued)?.exclusions.isEmpty == true else { continue }
+            throw Violation("session \(queued) waits, although \(agent) has nothing to do")
+        }
+        return listed
+    }
+
+    private func hasNothingToDo(_ agent: AgentID, in state: RoutingState) -> Bool {
+        let sessions = state.activeSessions(of: agent).compactMap(state.session)
+        return !sessions.isEmpty
+            && sessions.allSatisfy { session in
+                let last = [session.last?.at, session.assignedAt, session.restsFrom].compactMap {
+                    $0
+                }
+                return session.isAnswered && !session.awaitsPerson
+                    && last.allSatisfy { $0.adding(milliseconds: Self.tenMinutes) <= time }
+            }
+    }
+}
