@@ -9,6 +9,7 @@ import { t } from './lib/i18n.js';
 import { guardComposition } from './lib/ime.js';
 import { begin, end, whenArrived } from './state/load.js';
 import { dropLuggage, readLuggage } from './lib/luggage.js';
+import { activity } from './state/activity.js';
 import { arrive, isOwn, leaveFor, reloadPage, returnToOwnNode, standBy } from './state/move.js';
 import { queued } from './lib/modules.js';
 import { guestAt, useNode } from './lib/node.js';
@@ -95,6 +96,8 @@ async function enter(luggage) {
     await begin();
     // Until now a reload had to find the luggage again.
     if (luggage) dropLuggage();
+    // A person has opened the page, unless it has moved here from another node by itself.
+    if (!luggage && !document.hidden) activity.touch(Date.now());
     const isMoved = Boolean(luggage) && isOwn(luggage);
     settleCarried(isMoved);
     adoptPreferences(isMoved ? luggage.unsaved : null);

@@ -3,6 +3,7 @@
 
 import { currentTicket, guestAt, nodeURL } from '../lib/node.js';
 import { guarded } from '../lib/placeholder.js';
+import { activity, listenForInput } from './activity.js';
 import { state } from './store.js';
 
 const FIRST_PAUSE = 400;
@@ -16,6 +17,8 @@ const TICK = 250;
 const PING_AFTER_TICKS = 4;
 const SILENT_AFTER_TICKS = 9;
 const READ_ONLY_PROBE_TICKS = 4;
+
+listenForInput();
 
 let quietTicks = 0;
 
@@ -98,10 +101,11 @@ export class Live {
         this.drop();
     }
 
-    /** Detects a frozen node where there is another to move to, and the end of an election. */
+    /** Reports activity. Detects the end of an election, and a frozen node if there are others. */
     tick() {
         if (!this.isOpen) return;
         this.ticks += 1;
+        if (activity.takeReport(Date.now())) this.send({ type: 'active' });
         if (state.isReadOnly && this.ticks % READ_ONLY_PROBE_TICKS === 0) this.on.probe();
         if (!(state.me?.nodes.length > 1)) return;
         quietTicks += 1;
