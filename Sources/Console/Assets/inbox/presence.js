@@ -18,6 +18,9 @@ const READ_PAUSE = 300;
 const ORDER = ['cannotReply', 'overSeat', 'notInScope', 'linkRestricted', 'claimOnly',
     'outsideHours', 'atCapacity', 'rateLimited', 'unopened', 'notReceiving', 'onPhone'];
 
+/** The reasons that are also a presence, and so apply to every project. */
+const ABSENCES = ['away', 'idle', 'offline'];
+
 /** The short name of a reason, and its explanation. */
 function words(code, figures = {}) {
     const { open, openLimit: count, opensAt, rateLimitedUntil } = figures;
@@ -33,7 +36,7 @@ function words(code, figures = {}) {
 function reasonsIn({ reasons }) {
     if (reasons.includes('cannotReply')) return ['cannotReply'];
     const rank = (code) => (ORDER.includes(code) ? ORDER.indexOf(code) : ORDER.length);
-    return reasons.filter((code) => !['away', 'offline', 'neverSignedIn'].includes(code))
+    return reasons.filter((code) => !ABSENCES.includes(code) && code !== 'neverSignedIn')
         .sort((a, b) => rank(a) - rank(b));
 }
 
@@ -76,7 +79,7 @@ function summary(seen, status) {
 }
 
 function projectRow(each, seen) {
-    const absence = seen === 'away' || seen === 'offline' ? [seen] : [];
+    const absence = ABSENCES.includes(seen) ? [seen] : [];
     const rules = reasonsIn(each);
     const reasons = [...absence, ...rules].map((code) => words(code, each));
     const isOnlyAbsent = reasons.length > 0 && rules.every((code) => code === 'notReceiving');

@@ -47,7 +47,7 @@ export function reasonTexts(reasons) {
     });
 }
 
-const PRESENCES = { receiving: 'online', hidden: 'hidden', away: 'away' };
+const PRESENCES = { receiving: 'online', hidden: 'hidden', away: 'away', idle: 'idle' };
 const statusOf = (presence) => PRESENCES[presence] ?? 'offline';
 
 /** Whether an agent gets sessions only on their phone. */

@@ -8,9 +8,9 @@ import { conclusively } from './outcome.js';
 import { inTurn, loadList, loadRestOfMine, watched } from './sessions.js';
 import {
     absorbAgent, absorbItem, absorbMe, absorbProject, absorbSession, beginList, changed,
-    clearSessions, dropOldItems, dropSessionsBefore, eraseSession, forgetSession, isAlerted,
-    isEdited, isEditedLate, isIdle, isMine, LISTS, newer, project, state, talk, unsentIn, watch,
-    workOn,
+    clearSessions, dropOldItems, dropSessionsBefore, eraseSession, forgetSession, isAboutToIdle,
+    isAlerted, isEdited, isEditedLate, isIdle, isMine, LISTS, newer, project, state, talk, unsentIn,
+    watch, workOn,
 } from './store.js';
 import { Watching } from './watching.js';
 import { alertsAbout } from './alerts.js';
@@ -275,8 +275,9 @@ function sessionChanged(session, index) {
     if (isMine(session) && !session.snoozedUntil) {
         // While pages of the agent's own list are missing, an unknown session need not be new.
         const isNew = before ? !isMine(before) : !state.lists.mine.next;
+        const warning = isAboutToIdle(session) ? 'idleSoon' : 'reassignSoon';
         if (isNew) onArrival('assigned', session);
-        else if (session.reassignAt && !before?.reassignAt) onArrival('reassignSoon', session);
+        else if (session.reassignAt && !before?.reassignAt) onArrival(warning, session);
         else if (action) onArrival(action, news);
         else if (before?.snoozedUntil && session.wokeAt) onArrival('woke', session);
     }

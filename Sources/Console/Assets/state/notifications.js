@@ -31,7 +31,7 @@ const READING = 'notifications.reading';
 /** The kinds of notification that share the preference and the sound of another event. */
 const SHARED = {
     edited: 'message', woke: 'message', mentioned: 'message', overdue: 'alerted',
-    ratedPoor: 'alerted', undelivered: 'message', reassignSoon: 'assigned',
+    ratedPoor: 'alerted', undelivered: 'message', reassignSoon: 'assigned', idleSoon: 'assigned',
 };
 /** The most missed reply targets that are remembered as announced. */
 const KEPT_MISSES = 5000;
@@ -70,6 +70,10 @@ export async function askPermission() {
 
 /** Handles an event from `whenArrived`. */
 export async function notify(kind, session) {
+    // An inactive agent is not reading the open session, whose header has the warning.
+    if (kind === 'idleSoon' && isRead(session) && wants(SHARED[kind], 'sound')) {
+        soundOnce(SHARED[kind]);
+    }
     if (!state.me || isRead(session)) return;
     const cause = kind === 'assigned' ? await causeOf(session) : kind;
     if (!cause) return;

@@ -371,6 +371,10 @@ export const isMe = (agent) => agent?.id === state.me.agent.id;
 /** Whether the session is this agent's own. */
 export const isMine = (each) => each.owner?.id === state.me.agent.id && each.state === 'assigned';
 
+/** Whether the agent's own session is about to move, although their console is online. */
+export const isAboutToIdle = (each) => Boolean(each.reassignAt) && isMine(each)
+    && state.me.agent.presence === 'receiving';
+
 /** Whether this agent still finds the session after handing it on. */
 export const maySee = (each) => each.state !== 'assigned' || isMine(each)
     || may(each.project, 'view', 'manage') || state.me.agent.isAdmin;

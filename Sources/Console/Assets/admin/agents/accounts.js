@@ -63,6 +63,9 @@ export const isInvited = (agent) => agent.hasChosenPassword === false
 export const isSuspended = (agent) => agent.status === 'archived'
     && agent.sso?.status === 'suspended';
 
+/** The sessions that count towards an agent's limit. An older node sends no `load`. */
+export const loadOf = (agent) => agent.load ?? agent.openSessions;
+
 /** An agent's status as [text, tone of a pill]. */
 export function statusOf(agent) {
     if (agent.status === 'deleted') return [t('lifecycle.status.deleted'), 'plain'];
@@ -75,7 +78,8 @@ export function statusOf(agent) {
         return [isNew ? t('agents.status.invited') : t('agents.status.noPassword'), 'warn'];
     }
     if (agent.presence === 'away') return [t('status.away'), 'warn'];
+    if (agent.presence === 'idle') return [t('status.idle'), 'warn'];
     if (agent.presence === 'hidden') return [t('status.hidden'), 'warn'];
-    const isFull = agent.openLimit > 0 && agent.openSessions >= agent.openLimit;
+    const isFull = agent.openLimit > 0 && loadOf(agent) >= agent.openLimit;
     return isFull ? [t('status.atCapacity'), 'warn'] : [t('status.online'), 'good'];
 }

@@ -11,6 +11,7 @@ await loadTexts('board');
 export function statusPill({ agent, reasons }) {
     if (isOnPhone(agent)) return pill(t('status.onPhone'), 'warn');
     if (agent.presence === 'away') return pill(t('status.away'), 'warn');
+    if (agent.presence === 'idle') return pill(t('status.idle'), 'warn');
     if (agent.presence === 'hidden') return pill(t('status.hidden'), 'warn');
     if (agent.presence !== 'receiving') return pill(t('status.offline'));
     const isFull = reasons.some(({ code }) => ['atCapacity', 'rateLimited'].includes(code));

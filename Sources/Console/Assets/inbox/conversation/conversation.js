@@ -27,8 +27,8 @@ import { markRead } from './readmarks.js';
 import { restFocus, restFocusWith } from './resting.js';
 import { openScroller } from './scroller.js';
 import {
-    changed, dropOldItems, hasBot, isAlerted, isConnectedChat, isMine, isProfileOnly, isWritable,
-    lostSessions, newsOf, project, session, state, talk, translates, workOn,
+    changed, dropOldItems, hasBot, isAboutToIdle, isAlerted, isConnectedChat, isMine, isProfileOnly,
+    isWritable, lostSessions, newsOf, project, session, state, talk, translates, workOn,
 } from '../../state/store.js';
 import { targetMark } from '../target.js';
 import { loadBotMessages, timelineRow, timelineRows } from './timeline.js';
@@ -205,6 +205,7 @@ export function openConversation(togglePanel) {
             each.customer, each.state, each.owner, project(each.project).name, each.waitingSince,
             isMine(each), isAlerted(each), state.me.projects.length, state.route.area,
             each.replyDueAt, each.isOverdue, each.snoozedUntil, each.chat, each.reassignAt,
+            isAboutToIdle(each),
         ]) : 'unknown';
         const hasMenu = Boolean(each) && needsMenu();
         const actions = each ? actionsFor(each).filter(({ isMain }) => isMain || !hasMenu) : [];
@@ -311,9 +312,9 @@ function heading({ customer: { name }, chat }) {
 
 /** The most urgent part comes first, because a narrow header cuts off the end. */
 function standing(each) {
+    const warning = isAboutToIdle(each) ? 'talk.status.idleSoon' : 'talk.status.moves';
     return [
-        each.reassignAt
-            && [h('strong.waits', t('talk.status.moves', { time: clock(each.reassignAt) })), ' · '],
+        each.reassignAt && [h('strong.waits', t(warning, { time: clock(each.reassignAt) })), ' · '],
         (each.replyDueAt || each.isOverdue) && [targetMark(each), ' · '],
         isConnectedChat(each) && [h('bdi', chatPlace(each.customer.kind, each.chat)), ' · '],
         statusOf(each),

@@ -138,7 +138,7 @@ function fixButton(spec, label, view, fix) {
 
 /** The fix that a manager always has: assigning the session, if necessary to themselves. */
 function directFix(detail, view) {
-    const weights = { neverSignedIn: 9, offline: 4, away: 2, onPhone: -0.5 };
+    const weights = { neverSignedIn: 9, offline: 4, away: 2, idle: 2, onPhone: -0.5 };
     const weight = ({ reasons }) => reasons
         .reduce((sum, { code }) => sum + (weights[code] ?? 1), 0);
     const choices = detail.blockers.filter(isAssignable).sort((a, b) => weight(a) - weight(b));
