@@ -198,10 +198,9 @@ export function longestWait(area, except) {
     return first && waitOf(first) ? first.id : undefined;
 }
 
-/** The list of alerts also has missed reply targets, which outlast the target's removal. */
+/** The list of alerts also has missed reply targets. */
 function textOf(name) {
-    if (name !== 'alerted') return name;
-    return hasTargets() || listed(name).some((each) => each.isOverdue) ? 'overdue' : name;
+    return name === 'alerted' && hasTargets() ? 'overdue' : name;
 }
 
 async function loadMore(area) {
@@ -215,7 +214,7 @@ const mentionCount = () => state.me.agent.mentions?.length ?? 0;
 
 function tabModel(name) {
     if (name === 'mentions') return { key: name, stamp: mentionCount(), count: mentionCount() };
-    // Nothing else on the page shows that a customer has edited a completed session.
+    // Before feature level 8, an edit did not reopen a completed session. Only this count shows it.
     const edits = name === 'completed' ? listed(name).filter(hasUnreadLateEdit).length : 0;
     const isHere = name === state.route.area;
     // The bot's sessions are kept current only while their list is shown.

@@ -463,6 +463,9 @@ const wakeKey = (each) => [0, Date.parse(each.snoozedUntil), Number(each.id)];
 const activityKey = (each) => [1, -activeAt(each), -Number(each.id)];
 const ownKey = (each) => (
     waitOf(each) ? [0, Date.parse(waitOf(each)), Number(each.id)] : activityKey(each));
+/** A session can wait in the queue although its last message has an answer. */
+const alertKey = (each) => (!waitOf(each) && each.waitingSince
+    ? [0, Date.parse(each.waitingSince), Number(each.id)] : ownKey(each));
 
 /**
  * A list as `SortedSessions`, within the chosen project or `everywhere`. Sessions that wait, in the
@@ -475,7 +478,7 @@ export function orderOf(name, { everywhere = false } = {}) {
         orders.set(id, new SortedSessions(
             Array.from(state.sessions.values(), (known) => known.session),
             (each) => (!only || each.project === only) && belongs[name](each),
-            { mine: ownKey, alerted: ownKey, waiting: queueKey, snoozed: wakeKey }[name]
+            { mine: ownKey, alerted: alertKey, waiting: queueKey, snoozed: wakeKey }[name]
                 ?? activityKey));
     }
     return orders.get(id);

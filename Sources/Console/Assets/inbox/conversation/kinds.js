@@ -18,12 +18,18 @@ import { noteTools } from './notetools.js';
 import { enclosureOf } from './places.js';
 import { quoteOf } from './quotes.js';
 
+/** The text of a timer's move by its reason. With `To` appended, it names the new agent. */
+const REROUTED = {
+    gone: 'reroutedOffline', away: 'reroutedAway', idle: 'reroutedIdle', overdue: 'reroutedOverdue',
+    unopened: 'reroutedUnopened',
+};
+
 /**
  * By the API's `kind` or `opening`. A renderer makes an element from a row of `timelineRows`, with
  * `bubble` or `eventLine`.
  */
 const RENDERERS = {
-    alerted: line('clock'),
+    alerted: line('clock', (item) => !item.agent && 'alertedInQueue'),
     assigned,
     autoCompleted: line('check'),
     barred: line('block'),
@@ -40,7 +46,7 @@ const RENDERERS = {
     edited: line('reopen',
         (item) => byAuthor(item, item.location ? 'moved' : 'edited'), newContent),
     flooded: line('info'),
-    gaveBack: line('back'),
+    gaveBack: line('back', (item) => item.to && 'gaveBackTo'),
     handedOver: line('transfer', (item) => !nameOf(item.to) && 'requeued'),
     handover,
     menu: menuLine,
@@ -60,11 +66,9 @@ const RENDERERS = {
         (row) => [note('p.remark')(row), noteTools(row)]),
     reopened: line('reopen', (item) => item.agent && 'reopenedBy'),
     replyTarget: line('clock'),
-    requeued: line('back'),
-    rerouted: line('transfer', (item) => ({
-        gone: 'reroutedOffline', away: 'reroutedAway', overdue: 'reroutedOverdue',
-        unopened: 'reroutedUnopened',
-    })[item.text]),
+    requeued: line('back', (item) => item.to && 'requeuedTo'),
+    rerouted: line('transfer',
+        (item) => (REROUTED[item.text] ?? 'rerouted') + (item.to ? 'To' : '')),
     returnedToBot: line('bot', (item) => item.agent && 'returnedToBotBy'),
     revised: line('reopen'),
     snoozed: line('snooze'),
