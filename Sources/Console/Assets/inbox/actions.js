@@ -17,10 +17,10 @@ import { startRecording } from './outcomes/record.js';
 import {
     absorbSession, changed, forgetSession, hasBot, isConnectedChat, isErased,
     isInUse, isMe, isMine, isWritable, listed, LISTS, may, maySee, project, session as latest,
-    state, talk, workOn,
+    state, talk, unsentIn, workOn,
 } from '../state/store.js';
 import { fragment } from '../lib/typed.js';
-import { afterSending, isSending } from '../state/unsent.js';
+import { afterSending, isSending, unsentParts } from '../state/unsent.js';
 import { askAboutDrafts, draftsLeftBy, noteUnsent } from './leaving.js';
 import { isMidText } from './straykeys.js';
 import { noteSeen } from './unseen.js';
@@ -64,7 +64,14 @@ const hasJustOpened = ({ id }) => id === autoOpened?.id
 
 const isOnline = (agent) => state.agents.get(agent?.id)?.presence === 'receiving';
 
-/** The actions that this agent may take: [{ verb, name, icon, isMain, isOff }]. */
+/** An action waits for a reply or file that is on its way, so that may be the first answer. */
+function lacksAnswer({ id, awaitsFirstAnswer }) {
+    return awaitsFirstAnswer
+        && !unsentParts(id).requests.some((kind) => kind === 'reply' || kind === 'file')
+        && !unsentIn(id).replies.some((reply) => !reply.problem);
+}
+
+/** The actions that this agent may take: [{ verb, name, icon, isMain, isOff, whyOff }]. */
 export function actionsFor(session) {
     if (deferred(session.id)) return [];
     const mine = isMine(session);
@@ -91,10 +98,12 @@ export function actionsFor(session) {
     if (session.state === 'unassigned') {
         return [assign, toBot, manages && action('complete'), replies && take].filter(Boolean);
     }
+    const snoozing = action('snooze',
+        lacksAnswer(session) && { isOff: true, whyOff: t('action.answerFirst') });
     return [
         (manages || (mine && may(session.project, 'transfer'))) && action('transfer'),
         mine && isReachable && action('give-back'),
-        session.snoozedUntil ? (mine || manages) && action('wake') : mine && action('snooze'),
+        session.snoozedUntil ? (mine || manages) && action('wake') : mine && snoozing,
         toBot,
         (mine || manages) && action('complete', { isMain: mine }),
         !mine && manages && replies && action('take-over', { isMain: !isOnline(session.owner) }),
@@ -113,6 +122,9 @@ async function tryAction(session, verb) {
     if (verb === 'record-outcome') return startRecording(session);
     if (verb === 'mark-unread') return markUnread(session);
     const action = actionsFor(session).find((each) => each.verb === verb);
+    if (action?.whyOff) {
+        return inform(t(`action.failed.${verb}`), { detail: action.whyOff, subject: session.id });
+    }
     if (!action || action.isOff || busy.has(session.id)) return;
     if (!isWritable()) return inform(t(`action.failed.${verb}`), { detail: t('action.readOnly') });
     if (verb === 'reopen' && talk(session.id).reopening) return;

@@ -123,13 +123,14 @@ function labels({ each, area, hasAlert, projectName }) {
         isEdited(each) && (isUnanswered(each) || each.lastOwner) && h('span', t('list.edited')),
         each.snoozedUntil && h('span', icon('snooze'),
             t('list.snoozedUntil', { time: dayAndTime(each.snoozedUntil) })),
-        each.isUnopened && h('span.alerted', each.openDueAt
+        each.isUnopened && !each.wokeAt && h('span.alerted', each.openDueAt
             ? t('list.unopenedUntil', { time: clock(each.openDueAt) }) : t('list.unopened')),
         each.reassignAt
             && h('span.alerted', t('list.reassignAt', { time: clock(each.reassignAt) })),
         each.state === 'unassigned' && each.headStartSeconds
             && h('span', t('list.headStart', { time: duration(each.headStartSeconds) })),
-        each.wokeAt && h('span.woke', icon('snooze'), t('list.woke')),
+        each.wokeAt && h('span.woke', icon('snooze'),
+            t(each.isUnopened ? 'list.wokeUnopened' : 'list.woke')),
         isConnectedChat(each) && h('span', icon(chatKindIcon(each.customer.kind)),
             chatPlace(each.customer.kind, each.chat)),
         standing && h('span', standing),

@@ -356,7 +356,7 @@ function menuEntries(each) {
 function actionButton(each, action) {
     return h(action.isMain ? 'button.main' : 'button', {
         type: 'button', disabled: action.isOff || !isWritable(), 'aria-label': action.name,
-        title: action.isOff ? cannotTakeText(each) : action.name,
+        title: action.isOff ? action.whyOff ?? cannotTakeText(each) : action.name,
         // A double click would act on the next session too.
         onclick: async ({ currentTarget: button, detail }) => {
             if (detail > 1) return;

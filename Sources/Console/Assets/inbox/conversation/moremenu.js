@@ -5,7 +5,14 @@ import { t } from '../../lib/i18n.js';
 import { changed } from '../../state/store.js';
 import { restFocus } from './resting.js';
 
-/** @typedef {{ name: string, icon: string, isOff?: boolean, run: () => unknown }} Entry */
+/**
+ * @typedef {object} Entry
+ * @property {string} name
+ * @property {string} icon
+ * @property {boolean} [isOff]
+ * @property {string} [whyOff] Shown under the name, because a phone has no tooltips.
+ * @property {() => unknown} run
+ */
 
 const NARROW = matchMedia('(max-width: 760px)');
 NARROW.addEventListener('change', changed);
@@ -25,7 +32,7 @@ export function moreMenu(entries) {
             if (detail) restFocus();
             entry.run();
         },
-    }, icon(entry.icon), entry.name);
+    }, icon(entry.icon), h('span', entry.name, entry.whyOff && h('span.hint', entry.whyOff)));
     node.addEventListener('beforetoggle', (/** @type {{ newState: string }} */ { newState }) => {
         if (newState === 'open') node.replaceChildren(...entries().map(item));
     });
