@@ -42,7 +42,7 @@ export const TAB_CONTENTS = {
     },
     automation: {
         cards: ['projects.section.replyTarget', 'projects.section.reassignment',
-            'projects.section.completion'],
+            'projects.section.reassignmentOptions', 'projects.section.completion'],
         rows: ['replyTargetSeconds', 'firstReplySeconds', 'reassignOverdue', 'firstReplyMoves',
             'goneSeconds', 'reassignWhenAway', 'autoCompleteSeconds', 'reopenSeconds'],
     },

@@ -12,6 +12,7 @@ export function reveal(page, key) {
     const found = [...page.querySelectorAll('label, h2')]
         .findLast((each) => each.textContent === name);
     if (!found) return;
+    found.closest('details')?.setAttribute('open', '');
     let place = found.closest('.ps-setting, .field, label.check, .card') ?? found;
     if (!place.offsetParent && place.closest('.ps-form')) {
         inform(t('finder.dependent', { name }));

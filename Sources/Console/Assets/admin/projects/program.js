@@ -85,7 +85,7 @@ function commandsError(text) {
 
 function handoverCard(fields, stored) {
     const commands = line(stored.handoverCommands.join(', '), commandsError,
-        { placeholder: '/agent', autocapitalize: 'none' });
+        { autocapitalize: 'none' });
     const time = (name, max) => fields.row(name, period(stored[name], { min: 1, max }));
     return section(t('program.handover'), t('program.handoverText', { data: BUTTON_DATA }),
         fields.row('handoverCommands', { ...commands, value: () => commandsIn(commands.value()) }),

@@ -46,9 +46,13 @@ function recheck(control) {
     return !text;
 }
 
+/** A folded control can neither show its error nor take the focus. */
+const unfold = (control) => control.closest('details')?.setAttribute('open', '');
+
 /** Shows an error that only the server could find. Returns false, for "not saved". */
 export function reject(control, text) {
     mark(control, text);
+    unfold(control);
     control.focus();
     return false;
 }
@@ -56,6 +60,7 @@ export function reject(control, text) {
 /** Checks the visible controls and focuses the first bad one. Returns whether all are valid. */
 export function validate(form) {
     const bad = [...form.querySelectorAll('[data-checked]')].filter((each) => !recheck(each));
+    bad.forEach(unfold);
     bad[0]?.focus();
     return !bad.length;
 }

@@ -1,8 +1,6 @@
 // Step 1: check a bot token with Telegram, then create the project.
 
-import {
-    FIRST_REPLY_SECONDS, SLOW, addressOf, continueButton, stepForm, stepHead,
-} from './step.js';
+import { SLOW, addressOf, continueButton, stepForm, stepHead } from './step.js';
 import { ALL_PERMISSIONS, setMember } from '../agents/accounts.js';
 import { pill } from '../page.js';
 import { call, post } from '../../lib/api.js';
@@ -75,10 +73,7 @@ function tokenForm() {
     }
 
     async function create(said) {
-        const settings = {
-            name: name.value.trim(), botUsername: bot.username, token: token.value,
-            firstReplySeconds: FIRST_REPLY_SECONDS, reassignWhenAway: true,
-        };
+        const settings = { name: name.value.trim(), botUsername: bot.username, token: token.value };
         let project;
         try {
             project = (await post('/projects', settings)).data;

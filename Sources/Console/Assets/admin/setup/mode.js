@@ -1,10 +1,13 @@
 // Step 4: choose how sessions are assigned, and when they move to a colleague.
 
-import { FIRST_REPLY_SECONDS, option, stepForm, stepHead } from './step.js';
+import { option, stepForm, stepHead } from './step.js';
 import { put } from '../../lib/api.js';
 import { h } from '../../lib/dom.js';
 import { duration } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
+
+/** The time for turning the first-reply timer back on. A project that has it off stores none. */
+const FIRST_REPLY_SECONDS = 300;
 
 const SETTINGS = {
     roundRobin: { mode: 'roundRobin', claimOnly: false },

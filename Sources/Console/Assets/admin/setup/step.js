@@ -9,9 +9,6 @@ await loadTexts('setup');
 /** The steps in order, by their names in the address. */
 export const STEPS = ['bot', 'connect', 'team', 'mode', 'test'];
 
-/** The first-reply timer of a new project. */
-export const FIRST_REPLY_SECONDS = 300;
-
 /** Options for a call that waits for Telegram. */
 export const SLOW = { timeout: 45_000 };
 
