@@ -64,7 +64,7 @@ export const isSuspended = (agent) => agent.status === 'archived'
     && agent.sso?.status === 'suspended';
 
 /** The sessions that count towards an agent's limit. An older node sends no `load`. */
-export const loadOf = (agent) => agent.load ?? agent.openSessions;
+const loadOf = (agent) => agent.load ?? agent.openSessions;
 
 /** An agent's status as [text, tone of a pill]. */
 export function statusOf(agent) {
