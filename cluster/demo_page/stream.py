@@ -140,7 +140,7 @@ class Stream:
                         self._ledger.note_assignment(
                             _number(session), decision["chosen"], decision["candidates"], at)
             self._noted = int(session["id"])
-        api.post(f"{path}/complete", {"version": session["version"]})
+        api.act(session, "complete")
 
     def _read_elections(self, api: Api) -> None:
         if max(self._nodes.leaders, default=0) <= self._noted_term:

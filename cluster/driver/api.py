@@ -4,6 +4,10 @@ import http.client
 import json
 import threading
 import urllib.parse
+from typing import Any
+
+# Without `seen`, these actions are refused while the customer waits for an answer.
+NEED_SEEN = ("complete", "return-to-bot", "snooze")
 
 
 class ApiError(Exception):
@@ -141,6 +145,18 @@ class Api:
         answer = self.send("POST", "/api/v1/sign-in", {"login": login, "password": password})
         self.cookie = answer.headers["Set-Cookie"].split(";")[0]
         return answer.json()["agent"]
+
+    def seen_field(self, session: str, verb: str = "complete") -> dict[str, str]:
+        """Reads a session, and returns the field `seen` for an action that needs it."""
+        if verb not in NEED_SEEN:
+            return {}
+        self.attempt("GET", f"/api/v1/sessions/{session}?fresh=1")
+        return {"seen": str(self.index)}
+
+    def act(self, session: dict[str, Any], verb: str, **body: Any) -> Any:
+        """Acts on this version of a session, as an agent who has read all its messages."""
+        return self.post(f"/api/v1/sessions/{session['id']}/{verb}", {
+            "version": session["version"], **self.seen_field(session["id"], verb), **body})
 
     def sessions(self, which, **query):
         """All sessions of a list, page after page."""

@@ -75,4 +75,4 @@ class Colleague:
         self.answered[session["id"]] = count + 1
         if is_over or count + 1 >= GOODBYE_AFTER:
             self.answered.pop(session["id"])
-            self.apis[0].post(f"{path}/complete", {"version": session["version"]})
+            self.apis[0].act(session, "complete")

@@ -293,8 +293,9 @@ def mentions(world: World, op: Operation) -> None:
 @case("snooze", "wake")
 def snooze(world: World, op: Operation) -> None:
     session = world.own_session()
+    world.call("POST", f"/sessions/{session['id']}/reply", {"text": "I will write next year"})
     now = datetime.now(UTC).replace(microsecond=0)
-    body = {"version": session["version"]}
+    body = world.as_read(session, "snooze")
     until = (now + timedelta(days=365)).isoformat()
     if op.name == "wake":
         world.act("snooze", session, until=until)
@@ -356,14 +357,14 @@ def change_state(world: World, op: Operation) -> None:
         session = world.act("transfer", session, to=world.agents[-1], confirm=True)
     elif op.name == "reopen":
         session = world.act("complete", session)
-    op.worst("among 1,000 members", session["id"], body={"version": session["version"]})
+    op.worst("among 1,000 members", session["id"], body=world.as_read(session, op.name))
 
 
 @case("returnToBot")
 def return_to_bot(world: World, op: Operation) -> None:
     session, path = world.own_session(), f"/projects/{world.project}"
     world.call("PUT", path, {"botProgram": {"enabled": True}})
-    op.worst("among 1,000 members", session["id"], body={"version": session["version"]})
+    op.worst("among 1,000 members", session["id"], body=world.as_read(session, "return-to-bot"))
     world.call("PUT", path, {"botProgram": {"enabled": False}})
 
 

@@ -223,7 +223,11 @@ class World:
     def act(self, verb: str, session: Json, **fields: object) -> Json:
         """Changes a session's state."""
         return self.call(
-            "POST", f"/sessions/{session['id']}/{verb}", {"version": session["version"], **fields})
+            "POST", f"/sessions/{session['id']}/{verb}", {**self.as_read(session, verb), **fields})
+
+    def as_read(self, session: Json, verb: str) -> Json:
+        """The body of an action by an agent who has read the session."""
+        return {"version": session["version"], **self.admin.seen_field(session["id"], verb)}
 
     def own_session(self) -> Json:
         """A new session of the administrator's."""

@@ -30,8 +30,7 @@ def exported(desk, query=""):
 
 
 def change(api, session, verb, **body):
-    version = api.get(f"/api/v1/sessions/{session}", fresh=1)["version"]
-    api.post(f"/api/v1/sessions/{session}/{verb}", {"version": version, **body})
+    api.act(api.get(f"/api/v1/sessions/{session}", fresh=1), verb, **body)
 
 
 @pytest.mark.parametrize("balance", ["roundRobin", "leastLoaded"])

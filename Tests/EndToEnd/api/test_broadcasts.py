@@ -38,8 +38,7 @@ class Shop:
         self.desk.standin.set_language(user, language)
         self.desk.standin.customer_writes(self.desk.bot, user, "/start")
         session = wait_until("the session opens", lambda: self.session(user))
-        self.admin.post(
-            f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+        self.admin.act(session, "complete")
         return user
 
     def session(self, user):

@@ -57,7 +57,8 @@ def act(desk, session, action, **body):
     path = f"/api/v1/sessions/{session}"
     if action in ("complete", "claim", "return-to-bot", "give-back"):
         body["version"] = desk.admin.get(path, fresh=1)["version"]
-    desk.browser("Ana").post(f"{path}/{action}", body)
+    ana = desk.browser("Ana")
+    ana.post(f"{path}/{action}", {**body, **ana.seen_field(session, action)})
 
 
 def test_a_conversation_is_followed_with_and_without_its_text(desk, standin, subscribe):
@@ -77,8 +78,7 @@ def test_a_conversation_is_followed_with_and_without_its_text(desk, standin, sub
     received(full, 6)
     act(desk, session["id"], "give-back")
     received(full, 7)
-    desk.admin.post(f"/api/v1/sessions/{session['id']}/complete", {
-        "version": full.taken()[-1].document["data"]["session"]["version"]})
+    desk.admin.act(full.taken()[-1].document["data"]["session"], "complete")
 
     data, plain = received(full, 8), received(bare, 8)
     assert full.events() == bare.events() == [

@@ -80,8 +80,7 @@ def click(desk, node=1):
 
 def complete(desk, session):
     """Ana ends a session."""
-    desk.browsers["Ana"].post(
-        f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+    desk.browsers["Ana"].act(session, "complete")
 
 
 @pytest.mark.quick("Webhooks")

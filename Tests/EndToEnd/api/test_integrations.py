@@ -229,4 +229,5 @@ def test_if_match_is_the_version_that_a_change_saw(desk):
         answer = ana.attempt("POST", f"{path}/complete", {}, {"If-Match": wrong})
         assert answer.status == 422 and answer.json()["code"] == "invalid"
     tag = claimed.headers["ETag"]
-    assert ana.attempt("POST", f"{path}/complete", {}, {"If-Match": tag}).status == 200
+    seen = ana.seen_field(waiting["id"])
+    assert ana.attempt("POST", f"{path}/complete", seen, {"If-Match": tag}).status == 200

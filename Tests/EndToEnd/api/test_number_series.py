@@ -22,7 +22,7 @@ def work(desk):
     ana = desk.browser("Ana")
     ana.post(f"/api/v1/sessions/{desk.session_of(users[0])['id']}/reply", {"text": "hello"})
     first, second = desk.session_of(users[0]), desk.session_of(users[1])
-    ana.post(f"/api/v1/sessions/{first['id']}/complete", {"version": first["version"]})
+    ana.act(first, "complete")
     ana.post(f"/api/v1/sessions/{second['id']}/transfer",
              {"version": second["version"], "to": desk.ids["Wei"], "confirm": True})
 

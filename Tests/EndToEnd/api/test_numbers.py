@@ -42,7 +42,7 @@ def test_the_numbers_of_a_morning_are_the_same_at_every_node(new_desk, three_nod
     first, second, _ = [desk.session_of(user) for user in users]
     ana.post(f"/api/v1/sessions/{first['id']}/reply", {"text": "hello"})
     first = desk.session_of(users[0])
-    ana.post(f"/api/v1/sessions/{first['id']}/complete", {"version": first["version"]})
+    ana.act(first, "complete")
     ana.post(f"/api/v1/sessions/{second['id']}/transfer",
              {"version": second["version"], "to": desk.ids["Wei"], "confirm": True})
     for node in (1, 2, 3):

@@ -173,7 +173,7 @@ def test_each_transaction_counts_once_through_eviction_and_a_dead_leader(desk):
     session = writes(desk, user)
     body = {**SALE, "transactionId": f"charge-{user}"}
     first = desk.admin.post(path(desk, user), body)
-    desk.admin.post(f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+    desk.admin.act(session, "complete")
     assert writes(desk, user)["id"] != session["id"]
 
     def all_evicted():

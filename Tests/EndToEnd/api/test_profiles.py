@@ -155,7 +155,7 @@ def test_an_evicted_profile_and_the_previous_agent_survive_the_leader(desk):
     desk.admin.put(desk.project, {"preferPreviousAgent": True})
     first = writes(desk, user)
     desk.admin.patch(path(desk, user), {"fields": VALUES})
-    desk.admin.post(f"/api/v1/sessions/{first['id']}/complete", {"version": first["version"]})
+    desk.admin.act(first, "complete")
     holder = new_user()
     desk.admin.patch(path(desk, holder), {"tags": ["VIP"]})
     completed = {s["id"] for s in desk.admin.sessions("completed", project=desk.id)}

@@ -41,9 +41,10 @@ class Customer:
         return self.admin.get("/api/v1/sessions", customer=self.id, fresh=1)["items"][0]
 
     def act(self, verb, by=None, **body):
-        session = self.session()
-        return (by or self.admin).post(
-            f"/api/v1/sessions/{session['id']}/{verb}", body or {"version": session["version"]})
+        session, api = self.session(), by or self.admin
+        if not body:
+            return api.act(session, verb)
+        return api.post(f"/api/v1/sessions/{session['id']}/{verb}", body)
 
     def notice(self, text, by=None, **headers):
         return (by or self.admin).attempt("POST", f"{self.path}/notices", {"text": text}, headers)

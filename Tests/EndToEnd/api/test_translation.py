@@ -61,7 +61,7 @@ class Shop:
         self.path = f"/api/v1/sessions/{self.session['id']}"
 
     def complete(self):
-        self.admin.post(f"{self.path}/complete", {"version": self.session["version"]})
+        self.admin.act(self.session, "complete")
 
     def translate(self, *ordinals, languages=("en",), node=1, **fields):
         body = {"languages": languages, "ordinals": [str(each) for each in ordinals], **fields}

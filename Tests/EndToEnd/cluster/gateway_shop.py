@@ -215,8 +215,7 @@ class Shop:
         """A new customer whose session is completed."""
         user = self.customer()
         session = self.session(user)
-        self.admin.post(
-            f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+        self.admin.act(session, "complete")
         return user
 
     def report(self, broadcast):

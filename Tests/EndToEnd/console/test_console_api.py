@@ -307,8 +307,7 @@ def test_a_page_of_a_list_has_what_its_reader_sees_of_it(own_desk):
     completed = []
     for name in ("Wei", "Ana", "Ana", "Ana"):
         session = claim(own_desk, name, waiting_row(own_desk, name, 1))
-        own_desk.browser(name).post(
-            f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+        own_desk.browser(name).act(session, "complete")
         completed.append(session["id"])
     page = own_desk.browser("Wei").get(
         "/api/v1/sessions", list="completed", project=own_desk.id, limit=2)

@@ -67,8 +67,7 @@ def test_a_feed_gets_only_what_it_displays_or_counts(desk):
     desk.write(user, "Third")
     mia.wait_for("the preview", lambda _: "Third" in previews(mia))
     watch(mia)
-    desk.browser("Ana").post(
-        f"/api/v1/sessions/{session}/complete", {"version": desk.session_of(user)["version"]})
+    desk.browser("Ana").act(desk.session_of(user), "complete")
     mia.wait_for("the completion", lambda e: e.get("session", {}).get("state") == "completed")
 
 

@@ -130,7 +130,7 @@ def test_expired_sessions_clicks_and_files_are_losses_too(new_cluster):
     project = f"/api/v1/projects/{desk.id}"
     desk.write(user, "Hello")
     session = desk.admin.get(f"{project}/customers/{user}/summary")["session"]
-    desk.admin.post(f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+    desk.admin.act(session, "complete")
     request(node.url, "GET", f"/{desk.links['ad']}", BROWSER)
     cluster.settle()
     headers = {"Cookie": desk.admin.cookie, "Origin": node.url, "Content-Type": "application/pdf"}

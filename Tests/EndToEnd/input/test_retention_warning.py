@@ -42,7 +42,7 @@ class Project:
         self.desk.write(user, "Hello")
         session = self.admin.get(f"{self.path}/customers/{user}/summary")["session"]
         path = f"/api/v1/sessions/{session['id']}"
-        self.admin.post(f"{path}/complete", {"version": session["version"]})
+        self.admin.act(session, "complete")
         return path
 
     def remaining(self, sessions):

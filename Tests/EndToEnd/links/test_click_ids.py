@@ -165,7 +165,7 @@ def test_the_google_file_has_each_reportable_conversion_once(new_desk, three_nod
     # The token comes back in a second session, which reaches an agent too.
     shop.admin.put(shop.path, {"reopenSeconds": 0})
     session = shop.desk.session_of(buyer)
-    shop.admin.post(f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+    shop.admin.act(session, "complete")
     shop.desk.write(buyer, start)
     for user in (buyer, friend, erased, private, meta):
         shop.sell(user)

@@ -87,7 +87,7 @@ def test_an_ad_click_becomes_revenue_a_postback_and_a_broadcast(new_cluster, sta
         assert wait_until("the link has revenue", revenue) == [("ad", "19.90", "USD")]
 
         # Only the buyer gets the broadcast, answers it and buys again.
-        ana.post(f"{session}/complete", {"version": ana.get(session)["version"]})
+        ana.act(ana.get(session), "complete")
         segment = admin.post(
             f"{project}/segments", {"name": "Buyers", "filter": {"outcomes": ["sale"]}})["id"]
         broadcast = f"{project}/broadcasts/" + admin.post(f"{project}/broadcasts", {

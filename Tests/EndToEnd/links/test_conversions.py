@@ -383,8 +383,7 @@ def test_each_platform_gets_its_own_last_click_and_converted_stars(shop, platfor
         for query in ({"fbclid": "old"}, {"fbclid": "f1"}, {"gclid": "g1"}, {}):
             shop.visit(user=user, **query)
             [session] = shop.desk.browser("Ana").get("/api/v1/sessions", list="mine")["items"]
-            shop.desk.browser("Ana").post(
-                f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+            shop.desk.browser("Ana").act(session, "complete")
     outcomes.record(shop.admin, shop.desk.id, user, amount="500", currency="XTR")
     [event] = platform.wait(shop.meta_prefix, 1)[0].body["data"]
     assert event["user_data"]["fbc"].endswith(".f1")

@@ -37,7 +37,7 @@ class LateShop(Shop):
     def complete(self, user):
         session = self.admin.get(f"{self.project}/customers/{user}/summary", fresh=1)["session"]
         path = f"/api/v1/sessions/{session['id']}"
-        self.admin.post(f"{path}/complete", {"version": self.admin.get(path)["version"]})
+        self.admin.act(self.admin.get(path), "complete")
         return path
 
     def revenue(self, **query):

@@ -444,7 +444,7 @@ def test_the_funnel_goes_from_click_to_completed(new_desk):
         session = desk.session_of(user)
         ana.post(f"/api/v1/sessions/{session['id']}/reply", {"text": "hello"})
     session = desk.session_of(users[0])
-    ana.post(f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+    ana.act(session, "complete")
     counted(desk, link, 4)
     assert report(desk, link)["funnel"] == {
         "clicks": 4, "starts": 3, "assigned": 3, "firstReplies": 2, "completed": 1}
@@ -502,7 +502,7 @@ def test_a_token_counts_once_in_the_funnel_as_on_its_link(new_desk):
     first, second = (token_of(click(desk, name=link["code"])) for _ in range(2))
     desk.write(user, f"/start {first}")
     session = desk.session_of(user)
-    ana.post(f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+    ana.act(session, "complete")
     # The same token once more opens another session; then another token joins that.
     desk.write(user, f"/start {first}")
     assert desk.session_of(user)["id"] != session["id"]

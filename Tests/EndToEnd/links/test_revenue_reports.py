@@ -152,8 +152,7 @@ def test_figures_survive_corrections_erasure_and_retention(shop):
 
     for session in shop.desk.all_sessions():
         if session["state"] != "completed":
-            admin.post(f"/api/v1/sessions/{session['id']}/complete",
-                       {"version": session["version"]})
+            admin.act(session, "complete")
     admin.put(shop.path, {"sessionRetentionSeconds": 1})
     cluster.advance_until("the sessions are deleted", lambda: shop.desk.exported() == [])
     shop.compare(is_deleted=True)

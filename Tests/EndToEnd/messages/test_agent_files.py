@@ -219,8 +219,7 @@ def test_who_may_not_send_a_file_is_told_before_it_is_read(desk):
         {"Authorization": f"Bearer {reading}"}).status == 200)
     assert refused({"Authorization": f"Bearer {reading}"}) == (403, "needs_scope")
     api = desk.browser("Ana", 3)
-    version = api.get(f"/api/v1/sessions/{session['id']}", fresh=1)["version"]
-    api.post(f"/api/v1/sessions/{session['id']}/complete", {"version": version})
+    api.act(api.get(f"/api/v1/sessions/{session['id']}", fresh=1), "complete")
     assert refused(cookie) == (409, "wrong_state")
     assert [kind for kind, _ in from_bot(desk, user)] in ([], ["text"])
 

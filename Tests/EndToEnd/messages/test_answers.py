@@ -148,8 +148,7 @@ def test_a_reply_that_fails_after_completion_marks_the_session_until_it_is_dismi
     fault(desk, "fail", code=400, description="Bad Request: can't parse entities")
     outbox = [reply(desk, session, text) for text in ("First", "Second")]
     now = desk.session_of(user)
-    desk.browser("Ana").post(
-        f"/api/v1/sessions/{session['id']}/complete", {"version": now["version"]})
+    desk.browser("Ana").act(now, "complete")
     hurry_until(desk, "failed", lambda: deliveries(desk, session) == ["sent", "failed"])
     ana = desk.browser("Ana")
     [marked] = [each for each in ana.sessions("undelivered") if each["id"] == session["id"]]

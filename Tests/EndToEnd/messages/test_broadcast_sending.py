@@ -173,8 +173,7 @@ def test_no_session_is_restored_until_its_customer_answers_or_sends_stop(new_clu
     for user, customer in zip(mailing.users, customers):
         desk.write(user, "Hello")
         session = latest(customer)
-        desk.admin.post(
-            f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+        desk.admin.act(session, "complete")
     cluster.advance_until("every session is evicted", lambda: in_memory() == 0, within=30)
     histories = [desk.admin.history(latest(customer)["id"]) for customer in customers]
     mailing.do("start")

@@ -145,8 +145,7 @@ def test_aiogram_accepts_every_call_of_a_menu_and_a_rating(node, standin, record
     hurry_until(shop, "it is removed", lambda: not standin.screen(shop.bot, user)["keyboard"])
     session = shop.session_of(user)["id"]
     shop.browser("Ana").post(f"/api/v1/sessions/{session}/reply", {"text": "Solved"})
-    shop.admin.post(
-        f"/api/v1/sessions/{session}/complete", {"version": shop.session_of(user)["version"]})
+    shop.admin.act(shop.session_of(user), "complete")
     assert press(shop, user, "4 ★") == ""
     standin.reply(shop.bot, user, "Good", to=prompt(shop, user))
     assert standin.press(shop.bot, user, {**call_me, "data": "roundhouse:r:1:1:1"}) == (

@@ -152,8 +152,7 @@ def test_retention_counts_from_what_the_owner_wrote_last(new_cluster, new_desk):
     for person in (offered, greeted):
         account.customer_writes(person, "Any news?")
         session = account.session(person)
-        desk.admin.post(
-            f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+        desk.admin.act(session, "complete")
     cluster.advance(40)
     account.owner_writes(offered, "It is back in stock")
     account.greets(greeted, "I am away")

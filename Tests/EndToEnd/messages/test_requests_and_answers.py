@@ -49,7 +49,7 @@ def colleague(desk, **names):
 
 
 def complete(desk, session):
-    desk.admin.post(f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+    desk.admin.act(session, "complete")
 
 
 def messages(desk, session):

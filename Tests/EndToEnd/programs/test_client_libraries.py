@@ -171,8 +171,7 @@ def test_the_program_misses_what_is_written_to_a_person(shop):
         (session := shop.desk.session_of(user)) and session["lastMessage"]["text"] == "For Ana"))
     ana, session = shop.desk.browser("Ana"), shop.desk.session_of(user)
     for verb in ("claim", "return-to-bot"):
-        session = ana.post(
-            f"/api/v1/sessions/{session['id']}/{verb}", {"version": session["version"]})
+        session = ana.act(session, verb)
     shop.reply(user, text="Back: returned")
     shop.act(user, "send", text="After")
     shop.reply(user, text="Echo: After")
@@ -187,8 +186,7 @@ def test_a_handover_ends_a_conversation_handlers_question(shops):
     session = shop.wait("the chat waits for a person", lambda: (
         (found := shop.desk.session_of(user)) and found["state"] == "unassigned" and found))
     for verb in ("claim", "return-to-bot"):
-        session = shop.desk.browser("Ana").post(
-            f"/api/v1/sessions/{session['id']}/{verb}", {"version": session["version"]})
+        session = shop.desk.browser("Ana").act(session, verb)
     shop.act(user, "send", text="Thanks, bye")
     shop.reply(user, text="Echo: Thanks, bye")
 

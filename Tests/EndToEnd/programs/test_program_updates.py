@@ -337,8 +337,7 @@ def test_a_persons_conversation_is_withheld_except_for_payments_and_presses(node
     private = shop.send("message", message(user, text="For the agent"))["message"]
     passed = [press("buy"), shop.send("message", message(user, successful_payment=PAYMENT))]
     session = shop.session_of(user)
-    shop.admin.post(
-        f"/api/v1/sessions/{session['id']}/return-to-bot", {"version": session["version"]})
+    shop.admin.act(session, "return-to-bot")
     passed.append(shop.send("message", message(user, text="For the bot")))
     assert shop.program.poll() == passed
     shop.send("edited_message", {**private, "text": "For the agent, corrected"})
@@ -669,8 +668,7 @@ def test_a_handovers_message_is_not_quoted_indirectly(nodes, standin):
 def return_to_bot(shop, user):
     session = shop.session_of(user)
     for verb in ("claim", "return-to-bot"):
-        session = shop.browser("Ana").post(
-            f"/api/v1/sessions/{session['id']}/{verb}", {"version": session["version"]})
+        session = shop.browser("Ana").act(session, verb)
 
 
 @pytest.mark.parametrize("stays_on", [True, False])

@@ -250,8 +250,7 @@ def test_customers_who_write_after_their_session_was_completed(new_desk):
     for user in users:
         desk.write(user, "Hello")
         session = desk.session_of(user)
-        desk.browser("Ana").post(
-            f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+        desk.browser("Ana").act(session, "complete")
         sessions.append(session["id"])
     expect(desk, "completed", "ok", "2 completed sessions")
     desk.close_console("Ana")

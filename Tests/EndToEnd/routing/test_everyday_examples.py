@@ -41,8 +41,7 @@ def session_at(desk, name, user, node=1):
 
 def act(desk, name, session, verb, **body):
     """An agent's action on a session."""
-    return desk.browser(name).post(
-        f"/api/v1/sessions/{session['id']}/{verb}", {"version": session["version"], **body})
+    return desk.browser(name).act(session, verb, **body)
 
 
 def codes(candidates, name):

@@ -34,7 +34,7 @@ def counts(desk):
 
 
 def act(api, session, verb):
-    return api.post(f"/api/v1/sessions/{session['id']}/{verb}", {"version": session["version"]})
+    return api.act(session, verb)
 
 
 @pytest.mark.parametrize(("change", "field"), [

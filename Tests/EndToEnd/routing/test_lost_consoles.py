@@ -110,7 +110,7 @@ def test_an_ended_snooze_and_a_late_edit_are_pushed(node, standin, subscribe):
     ana.post(f"{path}/snooze", {"version": session["version"], "until": until})
     node.advance(10, step=10)
     assert wait(2) == [("woke", "Snooze ended", "Shop"), ("woke", "暂缓已结束：Customer", "Hello")]
-    ana.post(f"{path}/complete", {"version": ana.get(path)["version"]})
+    ana.act(ana.get(path), "complete")
     edit(desk, session, "Wrong address")
     assert wait(3) == [
         ("edited", "Message edited", "Shop"), ("edited", "消息已编辑：Customer", "Shop")]
@@ -126,7 +126,7 @@ def test_a_poor_rating_is_pushed_to_managers(node, standin, subscribe):
     session = wait_until("the session opens", lambda: desk.session_of(user))
     path = f"/api/v1/sessions/{session['id']}"
     ana.post(f"{path}/reply", {"text": "Solved"})
-    ana.post(f"{path}/complete", {"version": ana.get(path)["version"]})
+    ana.act(ana.get(path), "complete")
     press(desk, user, "1 ★")
     [payload] = phone.wait(1)
     assert shown(payload) == ("ratedPoor", "Poor rating", "Shop")
@@ -172,7 +172,7 @@ def test_a_reply_that_fails_after_complete_is_pushed(node, standin, subscribe):
                   {"effect": "fail", "code": 502, "description": "Bad Gateway"}):
         standin.post(f"/standin/bots/{desk.bot}/faults", {"method": "sendMessage", **fault})
     ana.post(f"{path}/reply", {"text": "Solved"})
-    ana.post(f"{path}/complete", {"version": ana.get(path)["version"]})
+    ana.act(ana.get(path), "complete")
     payload = hurry_until(desk, "the push", lambda: phone.payloads, within=6)[0]
     assert shown(payload) == (
         "undelivered", f"Reply not delivered: {session['customer']['name']}", "Shop")

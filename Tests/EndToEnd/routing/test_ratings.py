@@ -43,7 +43,7 @@ def answered(desk):
 
 
 def complete(desk, session):
-    desk.admin.post(f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+    desk.admin.act(session, "complete")
 
 
 def steps(api, session):

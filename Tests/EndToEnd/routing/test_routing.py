@@ -19,8 +19,7 @@ def owner(desk, user, node=1):
 
 def act(desk, name, session, verb, node=1, **body):
     """An agent's action on a session; raises ApiError when it is refused."""
-    body.setdefault("version", session["version"])
-    return desk.browser(name, node).post(f"/api/v1/sessions/{session['id']}/{verb}", body)
+    return desk.browser(name, node).act(session, verb, **body)
 
 
 def refusal(desk, name, session, verb, node=1, **body):

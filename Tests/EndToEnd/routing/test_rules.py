@@ -243,7 +243,7 @@ def test_a_new_session_is_read_together_with_the_customers_earlier_one(new_desk)
     path = f"/api/v1/sessions/{first['id']}"
     ana.post(f"{path}/reply", {"text": "An answer"})
     ana.post(f"{path}/notes", {"text": "hers alone"})
-    ana.post(f"{path}/complete", {"version": first["version"]})
+    ana.act(first, "complete")
     ana.put("/api/v1/me/presence", {"away": True})
     desk.open_console("Wei", 2)
     desk.write(user, "The second question", 2)
@@ -282,7 +282,7 @@ def test_what_a_person_chooses_is_a_decision_and_an_override_is_marked(new_desk)
         assert session["decision"]["override"] is is_override
         claimed = ana.history(session["id"])[-1]
         assert claimed["kind"] == "claimed" and claimed.get("override", False) is is_override
-        ana.post(f"{path}/complete", {"version": session["version"]})
+        ana.act(session, "complete")
         ana.post(f"{path}/reopen", {"version": session["version"] + 1})
         assert ana.get(path)["decision"]["cause"] == "reopenByHand"
     exported = {each["user"]: each["decisions"] for each in desk.exported()}

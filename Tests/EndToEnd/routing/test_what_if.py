@@ -45,8 +45,7 @@ def change(desk, name, session, verb, body=None):
     """Somebody does something with a session at its present version."""
     api = desk.browser(name)
     path = f"/api/v1/sessions/{session['id']}"
-    version = api.get(path, fresh=1)["version"]
-    return api.post(f"{path}/{verb}", {"version": version, **(body or {})})
+    return api.act(api.get(path, fresh=1), verb, **(body or {}))
 
 
 def names(figures):

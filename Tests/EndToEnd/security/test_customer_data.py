@@ -95,8 +95,7 @@ class Customer:
     def complete(self, session=None):
         session = session or self.session()
         if session["state"] != "completed":
-            self.desk.admin.post(
-                f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+            self.desk.admin.act(session, "complete")
 
 
 class Member(Customer):

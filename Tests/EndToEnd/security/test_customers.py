@@ -33,7 +33,7 @@ def test_a_customers_data_is_had_at_every_node_with_clicks_and_without_others(de
     ana.post(f"/api/v1/sessions/{session['id']}/reply", {"text": "hello there"})
     ana.post(f"/api/v1/sessions/{session['id']}/notes", {"text": "a private note"})
     session = desk.session_of(user)
-    ana.post(f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+    ana.act(session, "complete")
     wait_until(
         "the click has arrived", lambda: data(desk, user)["sessions"][0]["links"][0]["click"])
     for node in (1, 2, 3):

@@ -284,8 +284,7 @@ def test_a_groups_updates_are_parked_and_delivered_in_order(new_cluster, standin
     group = client_group(desk, anonymousAdministrators="staff")
     group.write(client, "Line 1")
     session = group.session()["id"]
-    desk.browser("Ana").post(f"/api/v1/sessions/{session}/complete",
-                             {"version": group.session()["version"]})
+    desk.browser("Ana").act(group.session(), "complete")
     wait_evicted(cluster, 1)
     compact(desk, node)
     row = stored(cluster, node, SESSIONS, session)

@@ -138,7 +138,7 @@ def test_a_handovers_message_is_in_no_pin_and_no_result(node, standin):
     shop.program.call("requestAgent", chat_id=shop.user)
     secret = shop.says("hunter2")
     session = shop.session()
-    shop.admin.post(f"{V1}/sessions/{session['id']}/return-to-bot", {"version": session["version"]})
+    shop.admin.act(session, "return-to-bot")
     pinned = {known: "Hello", secret: "hunter2"}
     for number, text in pinned.items():
         shop.send("message", shop.message(

@@ -17,8 +17,7 @@ def test_search_and_what_if_keep_everything_but_the_customer(new_cluster, standi
 
     def complete(user):
         session = desk.admin.get(f"{project}/customers/{user}/summary")["session"]
-        desk.admin.post(
-            f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+        desk.admin.act(session, "complete")
 
     def found():
         return len(desk.admin.get("/api/v1/search", text="parcel")["items"])

@@ -34,7 +34,7 @@ def table(api, path):
 
 def act(api, session, verb, **body):
     path = f"/api/v1/sessions/{session['id']}"
-    api.post(f"{path}/{verb}", {"version": api.get(path)["version"], **body})
+    api.act(api.get(path), verb, **body)
 
 
 def is_gone(desk, session):

@@ -150,8 +150,7 @@ def test_a_second_attempt_knows_what_became_of_groups_requests(archive):
     archive.restore(target)
     archive.until("its backup", lambda: len(archive.backups()) == 2)
     session = answered.session()
-    archive.desk.browser("Ana").post(
-        f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+    archive.desk.browser("Ana").act(session, "complete")
     archive.admin.send(
         "DELETE", f"{archive.project}/customers/{erased.session()['customer']['id']}")
     assert "Carried over: 1 unanswered request," in verdict(archive.restore(target))

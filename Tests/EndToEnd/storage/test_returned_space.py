@@ -32,8 +32,7 @@ def test_retention_frees_disk_space_on_every_node_and_in_backups(new_cluster):
         write_many(desk, 12, LONG_TEXT, user=new_user())
     for session in desk.all_sessions():
         if session["customer"]["id"] != str(kept):
-            desk.admin.post(
-                f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+            desk.admin.act(session, "complete")
     cluster.settle()
     # All sessions must expire together, because a node keeps a later remainder of under 1 MiB.
     cluster.advance(2)

@@ -47,7 +47,7 @@ def begin(desk, user, text="Hello"):
 
 
 def complete(desk, session):
-    desk.admin.post(f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+    desk.admin.act(session, "complete")
 
 
 def is_gone(desk, session):

@@ -85,9 +85,11 @@ class Archive:
         return user
 
     def act(self, user: int, action: str, **body: object) -> None:
-        session = self.desk.session_of(user)
-        self.desk.browser("Ana").post(
-            f"/api/v1/sessions/{session['id']}/{action}", body or {"version": session["version"]})
+        session, ana = self.desk.session_of(user), self.desk.browser("Ana")
+        if body:
+            ana.post(f"/api/v1/sessions/{session['id']}/{action}", body)
+        else:
+            ana.act(session, action)
 
     def received(self, user: int) -> list[str]:
         chat = self.standin.chat(self.desk.bot, user)

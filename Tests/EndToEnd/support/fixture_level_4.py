@@ -68,7 +68,7 @@ class Project(Desk):
         return self.agent.post(f"/api/v1/sessions/{self.session(role)['id']}/{verb}", body)
 
     def change(self, role, verb, **body):
-        self.act(role, verb, version=self.session(role)["version"], **body)
+        self.agent.act(self.session(role), verb, **body)
 
     def serve(self, role):
         """The agent answers a customer and completes the session."""
@@ -199,6 +199,8 @@ def use_shop(cluster, standin, platform, push):
                 mentions=[admin.get("/api/v1/me")["agent"]["id"]])
 
     project.arrives("snoozed")
+    project.act("snoozed", "reply", text="I will write next year")
+    project.wait_delivery("snoozed", "I will write next year")
     until = datetime.now(UTC) + timedelta(days=365)
     project.change("snoozed", "snooze", until=until.isoformat(timespec="seconds"))
 

@@ -98,9 +98,7 @@ def work(desk):
 
     def act(user, verb, **body):
         session = desk.session_of(user)
-        path = f"/api/v1/sessions/{session['id']}/{verb}"
-        agent = desk.browser(session["owner"]["name"])
-        agent.post(path, {"version": session["version"], **body})
+        desk.browser(session["owner"]["name"]).act(session, verb, **body)
 
     first = f"/api/v1/sessions/{desk.session_of(users[0])['id']}"
     for verb, body in [

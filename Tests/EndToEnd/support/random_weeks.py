@@ -83,7 +83,7 @@ class RandomWeeks:
         if not session["owner"]:
             agent.post(f"{path}/claim", {"version": session["version"]})
         agent.post(f"{path}/reply", {"text": "Solved"})
-        agent.post(f"{path}/complete", {"version": agent.get(path)["version"]})
+        agent.act(agent.get(path), "complete")
 
     def answer(self):
         if self.waiting:

@@ -48,7 +48,8 @@ def current(desk, session):
 def attempt(desk, api, session, verb, **body):
     """The response to an action on the session's present version."""
     return api.attempt("POST", f"/api/v1/sessions/{session['id']}/{verb}", {
-        "version": current(desk, session)["version"], **body})
+        "version": current(desk, session)["version"], **api.seen_field(session["id"], verb),
+        **body})
 
 
 def act(desk, name, session, verb, **body):

@@ -114,7 +114,7 @@ class World:
     def change(self, name, session, verb):
         """An agent claims or completes a session."""
         path = f"/api/v1/sessions/{session}"
-        self.browsers[name].post(f"{path}/{verb}", {"version": self.admin.get(path)["version"]})
+        self.browsers[name].act(self.admin.get(path), verb)
 
     def add_visible_session(self, rng, user, note):
         """A session that waits, or is Ana's, or was. The administrator adds a private note."""
