@@ -1296,6 +1296,8 @@ paths:
           - `after` is the highest `index` received. The node replays recent items after it for newly listed sessions,
             so the client can request their history at once, with that index as `Roundhouse-At-Least`, and miss no item.
         - `away` (`away`): Sets the caller's away status.
+        - `active`: Reports that the agent used the pointer, keyboard or touch screen, which keeps them from becoming
+          `idle`. Send it at most once every 3 seconds. Connecting without `after` and a tab becoming visible also count.
         - `ping`: Asks for a `pong`. Browsers cannot send the WebSocket protocol's own ping.
       parameters:
         - name: after
@@ -2711,8 +2713,9 @@ paths:
       summary: Claim a session
       description: >-
         Assigns an unassigned session to the caller. The caller needs the `reply` permission and a seat, must be in the
-        project's agent scope and the session's pool, and must be below the open session limit. Presence and
-        `newPerMinute` do not restrict claims. The project's `claim` setting can require claiming in queue order.
+        project's agent scope and the session's pool, and must be below the open session limit. After a transfer to a
+        pool, its members need not be in the scope. Presence and `newPerMinute` do not restrict claims. The project's
+        `claim` setting can require claiming in queue order.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -2756,11 +2759,13 @@ paths:
         agent with the `transfer` permission. A manager can also assign an unassigned session.
 
         A named agent must be active and have the `reply` permission and a seat. Agent scope and pools do not apply to a
-        named agent. With `"to": "any"`, the routing rules choose the agent. If no other agent is eligible, the request
-        fails with 409 `no_candidate`, and the error's `candidates` say why.
+        named agent, and a transfer to one outside the session's pool ends that restriction. With `"to": "any"`, the
+        routing rules choose the agent. If no other agent is eligible, the request fails with 409 `no_candidate`, and
+        the error's `candidates` say why.
 
-        With `pool`, the routing rules choose another member of that pool. If none is eligible, the session joins the
-        queue. The request fails with 409 `no_candidate` only if no other member of the pool takes part in routing.
+        With `pool`, the routing rules choose another member of that pool, even one outside the agent scope. If none is
+        eligible, the session joins the queue. The request fails with 409 `no_candidate` only if the pool has no other
+        active member with the `reply` permission and a seat.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -2884,7 +2889,8 @@ paths:
       summary: Snooze a session
       description: >-
         Snoozes an assigned session, or changes the time of its snooze. Only its agent or a manager can. The session
-        keeps its `state` and `version`, takes up no capacity and runs no timer until it wakes.
+        keeps its `state` and `version`, takes up no capacity and runs no timer until it wakes. Fails with 409
+        `not_answered` while the session has `awaitsFirstAnswer`.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -2924,8 +2930,9 @@ paths:
       tags: [sessions]
       summary: Mark a session as opened by its agent
       description: >-
-        Keeps a session with `isUnopened` from being routed again at `openDueAt`. Any other action of its agent in the
-        session, such as a reply, does the same; reading it does not. Changes nothing if the caller is not its agent.
+        Clears `isUnopened`, which ends a reminder, or keeps a session on a phone from being routed again at
+        `openDueAt`. Replying, snoozing and completing do the same; reading the session does not. Changes nothing if the
+        caller is not its agent.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -8689,6 +8696,7 @@ components:
             - no_candidate
             - no_quorum
             - not_archived
+            - not_answered
             - not_enrolled
             - not_found
             - not_head
@@ -8856,7 +8864,7 @@ components:
             to an agent who is away.
     PresenceWord:
       type: string
-      enum: [receiving, hidden, away, offline]
+      enum: [receiving, hidden, away, idle, offline]
       description: |
         An agent's availability:
 
@@ -8864,6 +8872,8 @@ components:
         - `hidden`: The console is connected, but each tab is stale or has been hidden for longer than
           `hiddenGraceSeconds`.
         - `away`: The console is connected, and the agent has set their status to away.
+        - `idle`: The console is connected, but the agent did nothing while a customer waited `goneSeconds` for them.
+          Any input in a console, action on a session, sign-in or change of the away status ends this.
         - `offline`: The agent has no console connected.
     Permission:
       type: string
@@ -8872,7 +8882,8 @@ components:
         A member's permission in a project:
 
         - `view`: See all sessions.
-        - `reply`: Receive, claim and reply to sessions. See unassigned sessions and the member's own sessions.
+        - `reply`: Receive, claim and reply to sessions. See unassigned sessions and the member's own sessions. With
+          `dedicatedAgents`, also see the completed sessions of the customers whose dedicated agent the member is.
         - `transfer`: Transfer the member's own sessions.
         - `manage`: See and act on all sessions, change the project's settings and read its reports.
         - `broadcast`: Create and send broadcasts. `manage` does not include it; administrators need no entry.
@@ -9123,10 +9134,11 @@ components:
             reassignSoon]
           description: |
             A project's managers get `overdue` when a customer has waited too long. Only in a project with
-            `reassignWhenAway`, an absent agent gets `reassignSoon` before they lose a session. The other kinds are:
+            `reassignWhenAway`, an away or idle agent gets `reassignSoon` before they lose a session. The other kinds
+            are:
 
             - `undelivered`: A reply that the agent wrote, or one in their session, failed or may not have arrived.
-            - `edited`: The customer edited a message in a session that the agent has or completed.
+            - `edited`: The customer edited a message in a session that the agent has.
             - `woke`: A snooze ended, and neither the agent nor the customer ended it.
             - `ratedPoor`: A session of a project that the agent manages got a poor rating.
             - `phoneEnded`: The agent is no longer available on their phone. `body` gives the reason.
@@ -9615,7 +9627,8 @@ components:
     Seen:
       description: >-
         The log index at which the caller last read the session's history. The request fails with 409 `customer_wrote`
-        if the customer has written or edited a message since then.
+        if the customer has written or edited a message since then. Without `seen`, it fails in the same way if the
+        session is unanswered, unless the bot has it.
       type: string
       pattern: '^[0-9]{1,18}$'
     Version:
@@ -9637,8 +9650,8 @@ components:
         pool:
           $ref: '#/components/schemas/ID'
           description: >-
-            A pool with `acceptsTransfers`, to which the session is restricted until it is completed. `to` must be `any`
-            or absent.
+            A pool with `acceptsTransfers`, to which the session is restricted until it is completed or transferred
+            out of the pool. `to` must be `any` or absent.
         passCustomer:
           type: boolean
           description: >-
@@ -9781,9 +9794,9 @@ components:
       properties:
         session: {$ref: '#/components/schemas/ID'}
         reason:
-          description: The limit that ran out; see `AssignmentReason`.
+          description: The limit that ran out; see `AssignmentReason`, which reports `idle` as `away`.
           type: string
-          enum: [unanswered, overdue, gone, away, unopened]
+          enum: [unanswered, overdue, gone, away, idle, unopened]
         index: {$ref: '#/components/schemas/Index'}
         at: {$ref: '#/components/schemas/Time'}
     Me:
@@ -9886,7 +9899,7 @@ components:
       type: object
       required: [open, openLimit, projects]
       properties:
-        open: {type: integer, description: The caller's open sessions in all projects.}
+        open: {type: integer, description: The caller's sessions in all projects that count towards `openLimit`.}
         openLimit: {type: integer, description: The account's limit of open sessions. 0 is unlimited.}
         phone:
           type: object
@@ -10150,13 +10163,20 @@ components:
           description: When the customer last edited a message. Absent once an agent has answered.
         lastOwner:
           $ref: '#/components/schemas/Named'
-          description: The session's last agent. Present only if the customer edited a message after its completion.
+          description: >-
+            The session's last agent. Present only if the customer edited a message after its completion and before
+            feature level 8, from which such an edit reopens the session.
         canClaim: {type: boolean, description: Whether the caller can claim the session now.}
         isAlerted:
           type: boolean
           description: >-
-            Whether the customer waited too long for an agent, and no colleague could be given the session at that
-            time. A reply, a claim or a transfer clears the alert.
+            Whether the customer waited too long for an agent and the session could not move, or, in a project without a
+            reply target, has waited an hour while agents were present. A reply, a claim or a transfer clears the alert.
+        awaitsFirstAnswer:
+          type: boolean
+          description: >-
+            Present and true while no person has answered in the session, or every answer failed or was deleted. Such a
+            session cannot be snoozed.
         pool:
           $ref: '#/components/schemas/MaybeNamed'
           description: The pool to which the session is restricted, or null.
@@ -10199,18 +10219,21 @@ components:
         snoozedUntil: {type: string, format: date-time, description: Present while the session is snoozed.}
         isUnopened:
           type: boolean
-          description: Present and true while its agent, who got it on their phone, has not opened it.
+          description: >-
+            Present and true until its agent opens a session that they got on their phone, or a reminder. A session is
+            a reminder after its snooze ended by its time, by a manager, or because the session left its agent.
         openDueAt:
           type: string
           format: date-time
           description: >-
-            When the unopened session is routed again. Absent if `phoneOpenSeconds` is 0, or while the timers pause.
+            When an unopened session on a phone is routed again. Absent if `phoneOpenSeconds` is 0, or while the timers
+            pause.
         reassignAt:
           type: string
           format: date-time
           description: >-
-            When the session moves to a colleague unless its agent returns. Present once an agent who is away has been
-            warned, except while the timers pause.
+            When the session moves to a colleague unless its agent returns. Present once an agent who is away or
+            inactive has been warned, except while the timers pause.
         wokeAt:
           type: string
           format: date-time
@@ -10387,7 +10410,7 @@ components:
             `notReceiving`, and the agent is then eligible if no colleague at a console is.
           type: string
           enum: [deactivated, cannotReply, overSeat, notInScope, linkRestricted, atCapacity, rateLimited, excluded,
-            unopened, backlogShare, away, notReceiving, offline, neverSignedIn, onPhone]
+            unopened, backlogShare, away, idle, notReceiving, offline, neverSignedIn, onPhone]
         text: {type: string, description: A human-readable explanation.}
         count: {type: integer, description: "Open sessions for `atCapacity`, or new sessions for `rateLimited`."}
         limit: {type: integer, description: "The limit for `atCapacity` and `rateLimited`, or the seats for `overSeat`."}
@@ -10422,7 +10445,7 @@ components:
             - `leaving`: The agent was deactivated, was removed from the project or lost the `reply` permission.
             - `unanswered`: The agent did not reply within `firstReplySeconds`, or with `reassignOverdue` within the
               reply target.
-            - `gone`: The agent was offline, or with `reassignWhenAway` away, for longer than `goneSeconds`.
+            - `gone`: The agent was offline, or with `reassignWhenAway` away or idle, for longer than `goneSeconds`.
             - `unopened`: The agent did not open the session on their phone within `phoneOpenSeconds`.
             - `claim`, `reopenByHand`: An agent claimed or reopened the session.
             - `handover`: The bot handed the conversation to a person.
@@ -10531,17 +10554,18 @@ components:
             - `callback`: The customer pressed a button. `text` is the callback data.
             - `assigned`: Routing assigned the waiting session to the agent in `to`.
             - `claimed`, `gaveBack`, `completed`, `reopened`: `agent` claimed, unassigned, completed or reopened the
-              session.
+              session. `gaveBack` has `to` if the session went straight to another agent.
             - `transferred`: `agent` transferred the session to the agent in `to`.
             - `transferredToPool`: `agent` transferred the session to `pool`. `to` is present if one of its members got
               the session at once.
             - `tookOver`: The manager in `agent` took over the session. `text` is the name of the previous agent, if
               any.
             - `requeued`, `handedOver`: `agent` was deactivated, was removed or lost the `reply` permission. The session
-              was routed again (`requeued`) or given to the successor in `to` (`handedOver`).
+              was routed again (`requeued`) or given to a successor (`handedOver`). `to` is the new agent, if any.
             - `rerouted`: A timer took the session away from `agent`. `text` is `unanswered`, `gone` or `unopened`,
-              or `away` with `reassignWhenAway` and `overdue` with `reassignOverdue`.
-            - `alerted`: The customer waited too long for `agent`, and no colleague could be given the session.
+              or `away` and `idle` with `reassignWhenAway`, and `overdue` with `reassignOverdue`. `to` is present if the
+              session went straight to another agent.
+            - `alerted`: The customer waited too long for `agent`, or in the queue if `agent` is absent. See `isAlerted`.
             - `replyTarget`: `agent` answered within the reply target, or had the session when the target ran out.
             - `autoCompleted`: The auto-complete timer completed the session.
             - `blocked`, `unblocked`: The customer blocked or unblocked the bot.
@@ -11983,7 +12007,9 @@ components:
             to false.
         openLimit:
           $ref: '#/components/schemas/Limit'
-          description: The maximum number of open sessions per agent in this project. The default of 0 means no limit.
+          description: >-
+            The maximum number of open sessions per agent in this project. An answered session stops counting 10 minutes
+            after its last answer or assignment, until the customer writes. The default of 0 means no limit.
         newPerMinute:
           $ref: '#/components/schemas/Rate'
           description: >-
@@ -12008,7 +12034,7 @@ components:
           maximum: 31536000
           description: >-
             How long an agent has to send the first reply before the session is reassigned. The timer pauses while no
-            agent is present. The default of 0 disables the timer.
+            agent is present. 0 disables the timer. Defaults to 300.
         replyTargetSeconds:
           type: integer
           minimum: 0
@@ -12031,15 +12057,16 @@ components:
         reassignWhenAway:
           type: boolean
           description: >-
-            Whether `goneSeconds` also applies to agents who are away or have only hidden or stale tabs. They are warned
-            after half the time. Otherwise, managers are alerted. Defaults to false.
+            Whether `goneSeconds` also applies to agents who are away or idle, or have only hidden or stale tabs. They
+            are warned after half the time. Otherwise, managers are alerted. Defaults to true.
         goneSeconds:
           type: integer
           minimum: 0
           maximum: 31536000
           description: >-
-            How long an agent can be offline before their unanswered sessions are routed again. The timer runs only
-            while another agent is present. 0 disables the timer. Defaults to 900.
+            How long a customer waits for an absent agent before the session is routed again. An agent who does nothing
+            in that time becomes `idle`. Sessions move only while another agent is present. 0 disables the timer.
+            Defaults to 900.
         autoCompleteSeconds:
           type: integer
           minimum: 0
@@ -12275,7 +12302,7 @@ components:
           type: array
           maxItems: 20
           items: {type: string, pattern: '^/[A-Za-z0-9_]{1,32}$'}
-          description: The commands with which a customer asks for a person. Case is ignored.
+          description: The commands with which a customer asks for a person. Case is ignored. Defaults to `["/agent"]`.
         unreachableSeconds:
           type: integer
           minimum: 1
@@ -14981,7 +15008,7 @@ components:
         - `transfer`, `giveBack`: It was transferred or taken from `previous`, or they unassigned it.
         - `leaving`: `previous` can no longer reply in the project.
         - `unanswered`, `overdue`, `unopened`: `previous` missed the first reply, the reply target or the time to open it.
-        - `gone`, `away`: `previous` was offline, or was away or had a hidden tab.
+        - `gone`, `away`: `previous` was offline, or was away or idle or had a hidden tab.
       type: string
       enum: [new, returning, reopen, handover, transfer, giveBack, leaving, unanswered, overdue, gone, away, unopened,
         reopenByHand]
