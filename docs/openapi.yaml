@@ -3048,9 +3048,9 @@ paths:
       tags: [sessions]
       summary: Complete a session
       description: >-
-        The caller must be the assigned agent or a manager. The replies in the session's `undelivered` can still be
-        resent afterwards, unless the customer has blocked the bot or deleted their account. Its other `failed` and
-        `uncertain` messages are given up and leave the checkup.
+        The caller must be the assigned agent or a manager, and must send `seen` if the session is unanswered. The
+        replies in the session's `undelivered` can still be resent afterwards, unless the customer has blocked the bot
+        or deleted their account. Its other `failed` and `uncertain` messages are given up and leave the checkup.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -8695,8 +8695,8 @@ components:
             - needs_scope
             - no_candidate
             - no_quorum
-            - not_archived
             - not_answered
+            - not_archived
             - not_enrolled
             - not_found
             - not_head
