@@ -19,6 +19,13 @@ def send(page, text):
     page.get_by_role("textbox", name="Reply", exact=True).press("Enter")
 
 
+def give_first_answer(office, page, user):
+    """Ana answers the customer whose session her page has open, which allows a snooze."""
+    path = f"/api/v1/sessions/{office.session_of(user)['id']}/reply"
+    office.api_of("Ana").post(path, {"text": "Let me check"})
+    expect(page.locator(".message.ours .delivery")).to_have_text("Sent")
+
+
 def note_box(page):
     """The note field, which is hidden in Reply mode."""
     return page.locator(".composer .box > textarea")

@@ -121,7 +121,7 @@ def test_focus_stays_in_the_list_while_it_changes(desk, office):
     office.customer_writes("First One", "Still there?", int(first["customer"]["id"]))
     expect(desk.locator(".session")).to_contain_text(["Second One", "Still there?"])
     expect(row).to_be_focused()
-    ana.post(f"/api/v1/sessions/{first['id']}/complete", {"version": first["version"]})
+    ana.act(first, "complete")
     expect(desk.locator(".session", has_text="Second One")).to_be_focused()
 
 

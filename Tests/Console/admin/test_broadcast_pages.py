@@ -73,7 +73,7 @@ def test_a_member_with_only_the_permission_sends_and_an_agent_sees_the_answer(of
     path, _, (marta, tom) = prepare(office, [MARTA, "Tom Okafor"])
     office.admin.put(f"/api/v1/projects/{office.project}", {"reopenSeconds": 0})
     session = office.session_of(marta)
-    office.admin.post(f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+    office.admin.act(session, "complete")
     menus.publish(office.admin, office.project, {
         "steps": [menus.end("faq", "Ask us")],
         "commands": [{"command": "faq", "description": "FAQ", "step": "faq"}]})

@@ -82,7 +82,7 @@ def test_a_broadcast_previews_the_nameless_case_and_an_agent_sees_its_copy(offic
     path, segment, [marta] = prepare(office)
     office.admin.put(f"/api/v1/projects/{office.project}", {"reopenSeconds": 0})
     session = office.session_of(marta)
-    office.admin.post(f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+    office.admin.act(session, "complete")
     page = office.desk_of_admin(at="#/admin/broadcasts/new")
     label(page, "Name").fill("Sale")
     label(page, "Send to").select_option(label="Everyone")

@@ -8,7 +8,7 @@ def test_a_shorter_period_needs_confirmation_and_open_consoles_drop_the_session(
     office.add_agent("Ana")
     inbox = office.desk_of("Ana")
     session = office.session_of(office.customer_writes("Zoe", "Where is my parcel?"))
-    office.admin.post(f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+    office.admin.act(session, "complete")
     inbox.evaluate(f"location.hash = '#/completed/{session['id']}'")
     expect(inbox.locator(".session")).to_have_count(1)
     expect(inbox.locator(".log")).to_contain_text("Where is my parcel?")

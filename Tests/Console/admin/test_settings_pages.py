@@ -91,18 +91,28 @@ def test_the_list_leads_to_settings_that_save_only_what_was_edited(office):
     save(page)
 
     go(page, "Automation")
+    expect(page.locator(".ps-setting label:visible")).to_have_text(
+        ["Reassign without a first reply after", "Reassign from absent agents after"])
+    expect(field(page, "Reassign without a first reply after")).to_have_value("5")
+    more = page.get_by_text("More settings")
+    more.click()
+    expect(field(page, "Also reassign from agents who are away or idle")).to_be_checked()
     expect(field(page, "Auto-complete after")).to_have_value("24")
     expect(field(page, "Auto-complete after: unit")).to_have_value("hours")
     field(page, "Auto-complete after: unit").select_option("Never")
     field(page, "Reassign without a first reply after: unit").select_option("minutes")
     field(page, "Reassign without a first reply after").fill("1.5")
     field(page, "Maximum reassignments").fill("")
+    more.click()
+    expect(field(page, "Maximum reassignments")).to_be_hidden()
     refused(page, field(page, "Maximum reassignments"), "0 to 100")
+    expect(page.locator(".ps-error")).to_be_visible()
     assert violations(page) == []
     field(page, "Maximum reassignments").fill("3")
     # A saved change stays saved when the account cannot be read afterwards.
     page.route("**/api/v1/me", lambda route: route.abort())
     save(page)
+    expect(field(page, "Maximum reassignments")).to_be_visible()
     expected = {
         "mode": "onlineFirst", "balance": "random", "assignOffline": {"afterSeconds": 5400},
         "hiddenGraceSeconds": None, "claimOnly": True, "messagesPerMinute": 30,

@@ -129,6 +129,9 @@ class Shift:
             self.wait_for_text(".rows", f"C{user}")
             self.admin.get("/api/v1/me", fresh=1)
             self.sessions[user] = self.office.session_of(user)["id"]
+            # Snooze is offered only after a first answer.
+            self.admin.post(f"/api/v1/sessions/{self.sessions[user]}/reply", {"text": FILLER})
+            self.wait_for_text(f'a.session[data-id="{self.sessions[user]}"]', FILLER)
         self.open(user)
 
     def has(self, selector):
@@ -299,8 +302,7 @@ class Shift:
 
     def act(self, verb, **fields):
         path = f"/api/v1/sessions/{self.sessions[self.user]}"
-        version = self.admin.get(path, fresh=1)["version"]
-        self.admin.post(f"{path}/{verb}", {"version": version, **fields})
+        self.admin.act(self.admin.get(path, fresh=1), verb, **fields)
 
     def finish_round(self):
         arrivals = []

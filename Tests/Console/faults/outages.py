@@ -119,8 +119,7 @@ def reply_box(page):
 
 def act(api, session, verb, **body):
     """Changes a session at its current version."""
-    version = api.get(f"/api/v1/sessions/{session}")["version"]
-    return api.post(f"/api/v1/sessions/{session}/{verb}", {"version": version, **body})
+    return api.act(api.get(f"/api/v1/sessions/{session}"), verb, **body)
 
 
 def go_away(page):

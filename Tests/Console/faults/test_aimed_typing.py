@@ -163,6 +163,7 @@ def test_a_click_away_from_the_fields_still_keeps_the_composer(office):
 def test_text_for_a_dialog_that_cannot_open_goes_nowhere(office):
     desk = TwoSessions(office, is_wired=True)
     page = desk.page
+    desk.allow_snooze()
     desk.wire.cut()
     for name in ("Transfer", "Snooze", "Block"):
         page.keyboard.press("Alt+r")
@@ -247,6 +248,7 @@ def test_the_fields_keep_their_places_when_the_profile_arrives(office):
 def test_text_for_a_dialog_that_is_being_saved_goes_nowhere(office):
     desk = TwoSessions(office, ("view", "reply", "transfer"))
     page, dialog = desk.page, desk.page.get_by_role("dialog")
+    desk.allow_snooze()
     stop_clock(page)
     let_go = hold(page, "**/snooze")
     page.keyboard.press("Alt+z")

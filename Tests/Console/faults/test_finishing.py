@@ -130,21 +130,24 @@ def test_a_message_that_overtakes_complete_keeps_the_session_open(office):
         desk.wire.is_muted = False
 
 
-def test_the_api_checks_seen_only_if_it_is_given(office):
+def test_the_api_needs_a_current_seen_to_end_an_unanswered_session(office):
     office.add_agent("Ana")
     with online(office, "Ana"):
         first = office.customer_writes("First One", "Hello")
     enable_program(office)
     ana, session = office.api_of("Ana"), office.session_of(first)
-    path, old = f"/api/v1/sessions/{session['id']}", str(office.admin.index)
+    path = f"/api/v1/sessions/{session['id']}"
+    ana.post(f"{path}/reply", {"text": "Goodbye"})
+    old = str(ana.index)
     office.customer_writes("First One", "Wait!", user=first)
-    body = {"version": session["version"], "seen": old}
+    body = {"version": session["version"]}
     for verb, more in [("complete", {}), ("return-to-bot", {}),
                        ("snooze", {"until": "2000-01-01T00:00:00Z"})]:
-        answer = ana.attempt("POST", f"{path}/{verb}", {**body, **more})
-        assert (answer.status, answer.json()["code"]) == (409, "customer_wrote")
+        for seen in ({"seen": old}, {}):
+            answer = ana.attempt("POST", f"{path}/{verb}", {**body, **seen, **more})
+            assert (answer.status, answer.json()["code"]) == (409, "customer_wrote")
     assert ana.attempt("POST", f"{path}/complete", {**body, "seen": "-1"}).json()["field"] == "seen"
-    assert ana.post(f"{path}/complete", {"version": session["version"]})["state"] == "completed"
+    assert ana.act(session, "complete")["state"] == "completed"
 
 
 def test_complete_is_ignored_for_a_second_after_a_session_opens_by_itself(office):

@@ -36,7 +36,9 @@ def test_a_reply_after_a_refused_complete_reaches_that_customer(office):
 
 
 def test_typing_goes_on_at_the_caret_after_any_click(office):
-    page = TwoSessions(office).page
+    desk = TwoSessions(office)
+    desk.allow_snooze()
+    page = desk.page
     page.keyboard.type("ab")
     page.keyboard.press("ArrowLeft")
     for target in (".message.theirs .text", ".talk .scroll", ".head h1", ".panel summary",
@@ -112,7 +114,8 @@ def test_the_list_keeps_its_order_under_the_pointer(office):
     third = page.locator(".session", has_text="Third One")
     third.hover()
     place = third.bounding_box()
-    ana.post(f"/api/v1/sessions/{desk.session()['id']}/reply", {"text": "Done"})
+    for user in (desk.first, desk.second):
+        ana.post(f"/api/v1/sessions/{office.session_of(user)['id']}/reply", {"text": "Done"})
     tomorrow = page.evaluate("new Date(Date.now() + 86_400_000).toISOString()")
     act(ana, office.session_of(desk.second)["id"], "snooze", until=tomorrow)
     office.customer_writes("Fourth One", "Hello")

@@ -233,6 +233,8 @@ def test_a_reply_after_a_slow_undo_or_reopen_reaches_that_customer_whole(office)
     page = desk.page
     for way in desk.cases("complete", "snooze", "reopen"):
         let_go = hold(page, "**/{reopen,wake}")
+        if way == "snooze":
+            desk.allow_snooze()
         if way == "reopen":
             act(office.api_of("Ana"), desk.session()["id"], "complete")
             button(page, "Reopen").click()
@@ -280,6 +282,7 @@ def test_text_for_a_loading_dialog_reaches_no_other_field(office):
 
 def test_a_late_dialog_does_not_interrupt_a_note(office):
     desk, let_go = with_slow(office, "**/snooze.js")
+    desk.allow_snooze()
     page = desk.page
     stop_clock(page)
     page.keyboard.press("Alt+z")
@@ -340,6 +343,7 @@ def test_prose_after_escape_or_an_ignored_shortcut_reaches_no_customer(office):
 def test_a_note_that_begins_in_a_dialog_or_without_a_session_is_no_reply(office):
     desk = TwoSessions(office)
     page = desk.page
+    desk.allow_snooze()
     for opener in ("Alt+/", "Alt+z"):
         page.keyboard.press("Alt+r")
         page.keyboard.press(opener)

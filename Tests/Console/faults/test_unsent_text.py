@@ -56,6 +56,7 @@ def test_an_answer_in_the_note_field_can_be_moved_and_sent(office):
 def test_each_action_asks_and_a_bulk_action_skips_the_session(office):
     desk = TwoSessions(office, ("reply", "manage"))
     page, dialog = desk.page, desk.page.get_by_role("dialog")
+    desk.allow_snooze()
     page.keyboard.type("<b>Dear")
     write_note(page, "Rude")
     for key in "etbz":

@@ -2,7 +2,7 @@
 
 from outages import act, wait_received, wired
 from playwright.sync_api import expect
-from steps import open_session
+from steps import give_first_answer, open_session
 
 
 class TwoSessions:
@@ -21,6 +21,7 @@ class TwoSessions:
         self._begin()
 
     def _begin(self):
+        self._answers = 0
         self.first = self.office.customer_writes("First One", "Hello")
         self.second = self.office.customer_writes("Second One", "Hello")
         open_session(self.page, "First One")
@@ -55,10 +56,16 @@ class TwoSessions:
         session = self.session()
         return (session["owner"] or {}).get("name") == "Ana" and "snoozedUntil" not in session
 
+    def allow_snooze(self):
+        """Ana answers the first customer. `wait_received` leaves that answer out."""
+        give_first_answer(self.office, self.page, self.first)
+        self._answers += 1
+
     def writes(self, text):
         """The first customer sends a message."""
         self.office.customer_writes("First One", text, user=self.first)
 
     def wait_received(self, count):
         """Waits until the first customer has this many messages. Returns the texts of all."""
-        return wait_received(self.page, self.office, self.first, count)
+        texts = wait_received(self.page, self.office, self.first, self._answers + count)
+        return texts[self._answers:]

@@ -108,8 +108,7 @@ class Workload:
 
     def _act(self, user: int, verb: str, by: str | None = None, **body: object) -> None:
         api, path = self._owner(user)
-        version = self.admin.get(path)["version"]
-        (self.agents[by] if by else api).post(f"{path}/{verb}", {"version": version, **body})
+        (self.agents[by] if by else api).act(self.admin.get(path), verb, **body)
 
     def _update(self, project: str, user: int, kind: str, **content: object) -> None:
         sender = {"id": user, "is_bot": False, "first_name": "Marta"}
@@ -261,7 +260,8 @@ class Workload:
     def agent_unassigns(self, _project: str, user: int) -> None:
         self._act(user, "give-back")
 
-    def agent_snoozes(self, _project: str, user: int) -> None:
+    def agent_snoozes(self, project: str, user: int) -> None:
+        self.agent_replies(project, user)
         self._act(user, "snooze", until=(datetime.now(UTC) + timedelta(hours=1)).isoformat())
 
     def agent_returns_to_bot(self, _project: str, user: int) -> None:

@@ -4,7 +4,7 @@ from datetime import UTC, datetime, timedelta
 
 from accessibility import violations
 from playwright.sync_api import expect
-from steps import tell_desk
+from steps import give_first_answer, tell_desk
 
 NAMES = ["Ada One", "Ben Two", "Cy Three", "Di Four"]
 
@@ -89,6 +89,7 @@ def test_a_transfer_on_a_phone_needs_permission_and_confirmation(office):
 
 def test_a_snooze_after_the_selection_is_not_ended(inbox):
     user = inbox.open_chat().user
+    give_first_answer(inbox, inbox.ana, user)
     inbox.add_agent("Mia", permissions=("view", "manage"))
     page = inbox.desk_of("Mia", at="#/all")
     page.get_by_role("button", name="Select sessions").click()

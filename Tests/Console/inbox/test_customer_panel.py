@@ -10,8 +10,7 @@ BROWSER = {"User-Agent": "Mozilla/5.0 (X11; Linux x86_64) Firefox/140.0", "Accep
 
 def act(office, user, verb, **fields):
     path = f"/api/v1/sessions/{office.session_of(user)['id']}"
-    return office.admin.post(
-        f"{path}/{verb}", {"version": office.admin.get(path)["version"], **fields})
+    return office.admin.act(office.admin.get(path), verb, **fields)
 
 
 def test_an_agent_sees_reasons_source_and_earlier_sessions_within_their_rights(inbox):

@@ -4,7 +4,7 @@ import pytest
 from chatting import set_rules
 from driver.waiting import wait_until
 from playwright.sync_api import expect
-from steps import hold, open_note, send, shows
+from steps import give_first_answer, hold, open_note, send, shows
 from test_attach import choose, paper
 from test_customer_profiles import SCHEMA, control, enter, schema_path
 
@@ -93,6 +93,8 @@ def test_a_profile_change_and_a_half_typed_date(inbox):
 def test_an_open_dialog(inbox, opener):
     chat = inbox.open_chat()
     page = chat.page
+    if opener == "Snooze":
+        give_first_answer(inbox, page, chat.user)
     open_note(page).fill("Ms Kowalska owes money")
     page.keyboard.press("Control+Enter")
     page.get_by_role("button", name=opener, exact=True).click()

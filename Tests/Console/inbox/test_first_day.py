@@ -4,7 +4,7 @@ import pytest
 from accessibility import violations
 from chatting import Chat
 from playwright.sync_api import expect
-from steps import open_session, send, tell_desk
+from steps import give_first_answer, open_session, send, tell_desk
 
 # What iOS reports while its keyboard is open. The layout's height stays the same.
 OPEN_KEYBOARD = """() => {
@@ -104,8 +104,12 @@ def test_a_phone_names_the_actions_and_gives_a_suggestion_one_line(office):
     expect(page.locator(".head .actions button")).to_have_text(["Complete"])
     button(page, "More").tap()
     expect(menu.get_by_role("button")).to_have_text(
-        ["Transfer", "Unassign", "Snooze", "Mark as unread"])
+        ["Transfer", "Unassign", "SnoozeAnswer the customer before you snooze.", "Mark as unread"])
+    expect(menu.get_by_role("button", name="Snooze")).to_be_disabled()
     assert violations(page) == []
+    page.keyboard.press("Escape")
+    give_first_answer(office, page, chat.user)
+    button(page, "More").tap()
     button(menu, "Snooze").tap()
     button(page.get_by_role("dialog"), "Cancel").tap()
 

@@ -35,15 +35,11 @@ def join(office, project, *agents):
         {"agent": agent, "permissions": ["reply"], "inScope": True} for agent in agents])
 
 
-def act(api, session, verb):
-    api.post(f"/api/v1/sessions/{session['id']}/{verb}", {"version": session["version"]})
-
-
 def had(office, api, name, project=None):
     """Makes a session that an absent agent has claimed and completed."""
     user = office.customer_writes(name, "Hello", project=project)
-    act(api, office.session_of(user), "claim")
-    act(api, office.session_of(user), "complete")
+    api.act(office.session_of(user), "claim")
+    api.act(office.session_of(user), "complete")
 
 
 def arrive(office, count):
@@ -70,7 +66,7 @@ def test_counts_cover_exactly_the_sessions_that_the_caller_may_list(office):
     apis = {name: office.api_of(name) for name in ("Ana", "Wei", "Vic", "Tia")}
     for name in ("Ana", "Wei", "Wei"):
         had(office, apis[name], "Done Already")
-        act(apis[name], office.session_of(office.customer_writes("Still Open", "Hi")), "claim")
+        apis[name].act(office.session_of(office.customer_writes("Still Open", "Hi")), "claim")
     had(office, apis["Ana"], "Done Elsewhere", other)
     arrive(office, 4)
     found = {}
@@ -154,7 +150,7 @@ def test_a_page_that_failed_is_loaded_again_and_a_reload_drops_stale_rows(office
     retry.click()
     assert len(page.evaluate(WALK, 60)["ids"]) == 60
     first, *rest = office.admin.sessions("waiting")
-    act(office.api_of("Ana"), first, "claim")
+    office.api_of("Ana").act(first, "claim")
     sockets[-1].send(json.dumps({"type": "refresh"}))
     expect(tab(page, "Waiting").locator(".count")).to_have_text("59")
     expect(page.locator(".rows > li").last).to_have_attribute("aria-setsize", "59")

@@ -56,11 +56,14 @@ def test_the_warning_shows_in_an_open_conversation_on_a_phone(office):
 def test_an_agent_who_was_offline_is_told_on_their_return(office):
     office.add_agent("Ana")
     office.add_agent("Wei")
-    configure(office, goneSeconds=1)
+    configure(office, goneSeconds=60)
     ana = office.desk_of("Ana")
     users = [office.customer_writes(f"Customer {number}", "Hello?") for number in range(3)]
     office.desk_of("Wei")
     ana.close()
+    wait_until("Ana is offline", lambda: office.admin.get(
+        f"/api/v1/agents/{office.ids['Ana']}")["presence"] == "offline")
+    office.cluster.advance(60)
     wait_until("the moves", lambda: all(
         office.session_of(user)["owner"]["name"] == "Wei" for user in users))
     phone = office.desk_of("Ana", width=390, height=844, locale="zh-CN")

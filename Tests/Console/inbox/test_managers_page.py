@@ -38,8 +38,7 @@ def test_a_new_session_shows_the_customers_earlier_one_above(inbox):
     page = inbox.ana
     user = inbox.customer_writes("Marta Kowalska", "The first question")
     first = inbox.session_of(user)
-    inbox.api_of("Ana").post(
-        f"/api/v1/sessions/{first['id']}/complete", {"version": first["version"]})
+    inbox.api_of("Ana").act(first, "complete")
     inbox.customer_writes("Marta Kowalska", "The second question", user)
     expect(page.locator(".session")).to_contain_text("The second question")
     open_session(page, "Marta Kowalska")

@@ -23,8 +23,7 @@ def test_players_show_their_length_seek_and_change_speed(office):
     expect(film).to_have_js_property("paused", True)
     # Completing the session draws every message again.
     session = office.session_of(chat.user)
-    office.api_of("Ana").post(
-        f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+    office.api_of("Ana").act(session, "complete")
     expect(page.locator(".message .tools")).to_have_count(0)
     assert audio.evaluate("media => [media.paused, media.playbackRate]") == [False, 1.5]
     page.get_by_role("button", name="Play Video note").click()

@@ -12,7 +12,7 @@ def rate(office, name, score, comment):
     user = office.customer_writes(name, "Where is my order?")
     ana, path = office.api_of("Ana"), f"/api/v1/sessions/{office.session_of(user)['id']}"
     ana.post(f"{path}/reply", {"text": "It is on its way."})
-    ana.post(f"{path}/complete", {"version": ana.get(path)["version"]})
+    ana.act(ana.get(path), "complete")
     bot = office.bots[office.project]
     button = office.standin.button(bot, user, f"{score} ★")
     chat = {"id": user, "type": "private"}

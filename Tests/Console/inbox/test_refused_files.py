@@ -68,8 +68,7 @@ def test_a_place_that_takes_no_files_says_so(inbox, tmp_path):
     page.keyboard.press("Escape")
 
     session = inbox.session_of(chat.user)
-    inbox.api_of("Ana").post(
-        f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+    inbox.api_of("Ana").act(session, "complete")
     expect(chat.field).to_be_hidden()
     drop(page.locator(".talk .middle"), bill)
     expect(page.locator("#alerts")).to_contain_text(page.locator(".closed p").inner_text())

@@ -4,8 +4,10 @@ import re
 from datetime import UTC, datetime, timedelta
 
 from accessibility import violations
+from chatting import requested_urls
+from driver.waiting import wait_until
 from playwright.sync_api import expect
-from steps import open_session, read_session, send, wait_connected
+from steps import give_first_answer, open_session, read_session, send, wait_connected
 
 
 def snooze_dialog(page):
@@ -52,17 +54,51 @@ def test_a_snoozed_session_is_listed_apart_until_it_wakes(office):
                       {"version": session["version"], "until": soon})
     office.cluster.advance(15)
     expect(page.locator(".toast")).to_contain_text("Snooze ended: Marta Kowalska")
-    expect(page.locator(".session", has_text="Marta")).to_contain_text("Snooze ended")
+    expect(page.locator(".session", has_text="Marta")).to_contain_text("Snooze ended; not opened")
     expect(page.get_by_role("heading", name="Answered")).to_have_count(0)
     open_session(page, "Marta Kowalska")
     expect(page.locator(".log")).to_contain_text(re.compile("Snoozed until .+ by you"))
     expect(page.locator(".log")).to_contain_text("Snooze ended")
+    expect(page.locator(".session .woke")).to_have_text("Snooze ended")
+    assert "isUnopened" not in office.session_of(marta)
+
+
+def test_a_reminder_on_an_unattended_screen_stays_unopened(office):
+    office.add_agent("Ana")
+    page = office.desk_of("Ana", prepare=lambda page: page.clock.install())
+    marta = office.customer_writes("Marta Kowalska", "Hello")
+    read_session(page, "Marta Kowalska")
+    give_first_answer(office, page, marta)
+    page.clock.set_system_time(datetime.now(UTC) + timedelta(minutes=1))
+    soon = (datetime.now(UTC) + timedelta(seconds=15)).isoformat(timespec="milliseconds")
+    office.api_of("Ana").act(office.session_of(marta), "snooze", until=soon)
+    with requested_urls(page) as urls:
+        office.cluster.advance(15)
+        expect(page.locator(".session .woke")).to_have_text("Snooze ended; not opened")
+        page.evaluate("async () => { await fetch('/healthz'); }")
+    assert [url for url in urls if url.endswith("/opened")] == []
+    page.mouse.move(700, 400)
+    wait_until("it is opened", lambda: "isUnopened" not in office.session_of(marta))
+
+
+def test_snooze_needs_a_first_answer_and_says_so(chat):
+    page, reason = chat.page, "Answer the customer before you snooze."
+    button = page.get_by_role("button", name="Snooze", exact=True)
+    expect(button).to_be_disabled()
+    expect(button).to_have_attribute("title", reason)
+    page.keyboard.press("Alt+z")
+    expect(page.locator(".notice", has_text="Session not snoozed")).to_contain_text(reason)
+    send(page, "I will call you tomorrow")
+    page.keyboard.press("Alt+z")
+    page.get_by_role("dialog").get_by_role("button", name="Tomorrow").click()
+    expect(page.locator(".head")).to_contain_text("Snoozed until")
 
 
 def test_a_snooze_buries_no_message_and_ends_by_hand(inbox):
     page = inbox.ana
     marta = inbox.customer_writes("Marta Kowalska", "Hello")
     open_session(page, "Marta Kowalska")
+    give_first_answer(inbox, page, marta)
     dialog = snooze_dialog(page)
     expect(dialog).to_be_visible()
     inbox.customer_writes("Marta Kowalska", "It is urgent", user=marta)
@@ -81,6 +117,7 @@ def test_a_snooze_buries_no_message_and_ends_by_hand(inbox):
 
 
 def test_a_message_that_the_agent_has_read_does_not_prevent_a_snooze(chat):
+    give_first_answer(chat.office, chat.page, chat.user)
     chat.send(text="No hurry")
     expect(chat.page.locator(".log")).to_contain_text("No hurry")
     expect(chat.page.locator(".session")).to_contain_text("No hurry")
@@ -91,10 +128,11 @@ def test_a_message_that_the_agent_has_read_does_not_prevent_a_snooze(chat):
 
 def test_a_snooze_buries_no_edit(inbox):
     chat = inbox.open_chat("Main Street 1")
+    give_first_answer(inbox, chat.page, chat.user)
     dialog = snooze_dialog(chat.page)
     expect(dialog).to_be_visible()
     chat.act("edit", message_id=chat.first, text="Main Street 7")
-    expect(chat.page.locator(".session")).to_contain_text("Main Street 7")
+    expect(chat.page.locator(".session")).to_contain_text("Message edited")
     dialog.get_by_role("button", name="Tomorrow").click()
     expect(chat.page.locator(".notice")).to_contain_text("Session not snoozed")
 
@@ -105,6 +143,7 @@ def test_an_hour_is_counted_by_the_clock_of_the_node(office):
     page = office.desk_of("Ana", prepare=lambda page: page.clock.install(time=now + timedelta(1)))
     marta = office.customer_writes("Marta Kowalska", "Hello")
     read_session(page, "Marta Kowalska")
+    give_first_answer(office, page, marta)
     snooze_dialog(page).get_by_role("button", name="In 1 hour").click()
     expect(page.locator(".head")).to_contain_text("Snoozed until")
     until = datetime.fromisoformat(office.session_of(marta)["snoozedUntil"])

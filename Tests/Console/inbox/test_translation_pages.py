@@ -165,7 +165,7 @@ def test_only_messages_in_view_are_translated_and_erasure_removes_them(inbox, fa
     for number in range(45):
         inbox.customer_writes("Marta Kowalska", f"de: Nachricht {'x' * number}", chat.user)
     ana, path = inbox.api_of("Ana"), f"/api/v1/sessions/{first['id']}"
-    ana.post(f"{path}/complete", {"version": ana.get(path)["version"]})
+    ana.act(ana.get(path), "complete")
     inbox.customer_writes("Marta Kowalska", "Ja, genau das.", chat.user)
     page.evaluate(f"location.hash = '#/mine/{inbox.session_of(chat.user)['id']}'")
 

@@ -101,16 +101,17 @@ def test_every_view_follows_edits_and_deletions(office):
 
     chat.page.keyboard.press("Alt+e")
     expect(other.locator(".session")).to_have_count(0)
-    # An edit that the list already contains is not announced.
-    with chat.page.expect_response(lambda response: "list=completed" in response.url):
-        chat.page.evaluate("location.hash = '#/completed'")
-    expect(chat.page.locator(".session:not([aria-current])")).to_be_visible()
+    chat.page.evaluate("location.hash = '#/mine'")
+    expect(chat.page.locator(".talk > .blank")).to_be_visible()
+    # An edit reopens the completed session.
     chat.act("edit", message_id=chat.first, text="Send it to Main Street 9")
-    expect(chat.page.locator(".session.fresh")).to_contain_text("Main Street 9")
-    expect(chat.page.locator(".toast", has_text="Message edited")).to_be_visible()
+    expect(chat.page.locator(".session.fresh")).to_contain_text("Message edited")
+    expect(chat.page.locator(".toast", has_text="Main Street 9")).to_be_visible()
     expect(other.locator(".tabs .calling")).to_have_text("1")
+    assert office.session_of(chat.user)["state"] == "assigned"
     open_session(chat.page, "Marta Kowalska")
-    expect(other.locator(".tabs .calling")).to_have_count(0)
+    expect(chat.page.locator(".log")).to_contain_text("Main Street 9")
+    expect(other.locator(".session:not(.fresh)")).to_have_count(1)
 
 
 def test_the_board_shows_assigned_customers_who_wait_and_the_target_runs_out(office):

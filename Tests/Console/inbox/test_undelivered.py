@@ -67,7 +67,7 @@ def test_the_live_board_quotes_the_undelivered_reply_and_not_a_later_one(inbox):
     wait_until("the reply has failed", lambda: "undelivered" in ana.get(path))
     ana.post(f"{path}/reply", {"text": "Goodbye"})
     wait_until("the later reply arrives", lambda: "Goodbye" in str(inbox.chat(user)))
-    ana.post(f"{path}/complete", {"version": ana.get(path)["version"]})
+    ana.act(ana.get(path), "complete")
     page = inbox.desk_of_admin(at=f"#/admin/board?project={inbox.project}")
     expect(page.locator(".boardundelivered .hint")).to_have_text(REPLY)
 
@@ -86,7 +86,7 @@ def test_a_manager_dismisses_the_reply_from_the_live_board(inbox, action):
     expect(toasts).to_be_visible()
     desk.evaluate(CLEAR_NOTICES)
     # It is announced once more when the session ends.
-    ana.post(f"{path}/{action}", {"version": ana.get(path)["version"]})
+    ana.act(ana.get(path), action)
     expect(toasts).to_be_visible()
     tab(desk).click()
     expect(desk.locator(".session")).to_contain_text(MARTA)
