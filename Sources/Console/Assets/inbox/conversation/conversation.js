@@ -314,7 +314,8 @@ function heading({ customer: { name }, chat }) {
 function standing(each) {
     const warning = isAboutToIdle(each) ? 'talk.status.idleSoon' : 'talk.status.moves';
     return [
-        each.reassignAt && [h('strong.waits', t(warning, { time: clock(each.reassignAt) })), ' · '],
+        each.reassignAt
+            && [h('strong.waits', t(warning, { time: clock(each.reassignAt) })), ' · '],
         (each.replyDueAt || each.isOverdue) && [targetMark(each), ' · '],
         isConnectedChat(each) && [h('bdi', chatPlace(each.customer.kind, each.chat)), ' · '],
         statusOf(each),
