@@ -382,8 +382,12 @@ export const maySee = (each) => each.state !== 'assigned' || isMine(each)
 /** Whether the customer waits for words that nobody has answered. */
 export const isUnanswered = (each) => Boolean(each.unansweredSince);
 
-/** Since when a session needs its agent, for a reply or after a snooze; null if it does not. */
-export const waitOf = (each) => each.unansweredSince ?? each.wokeAt ?? null;
+/**
+ * Since when a session needs its agent, for a reply or after a snooze; null if it does not. A
+ * reminder that a colleague left while it was snoozed has no time of waking.
+ */
+export const waitOf = (each) => each.unansweredSince ?? each.wokeAt
+    ?? (each.isUnopened ? each.lastMessage?.at ?? each.openedAt : null);
 
 /**
  * The time of the last message or of a later edit by the customer, which read marks store. A
