@@ -29,7 +29,7 @@ from driver.configuration import make_cluster  # noqa: E402
 from driver.consoles import Consoles  # noqa: E402
 from driver.processes import Cluster, Node  # noqa: E402
 from driver.seeding import (  # noqa: E402
-    SECRET, Seeded, administrator, seed, sign_in_all, wait_receiving)
+    DEFAULT_TIMERS, SECRET, Seeded, administrator, seed, sign_in_all, wait_receiving)
 from driver.waiting import free_ports, pause, wait_until  # noqa: E402
 
 # 40 is Telegram's default for one bot's webhook.
@@ -216,7 +216,7 @@ def running_cluster(directory: pathlib.Path) -> Iterator[tuple[Cluster, Seeded]]
         cluster.start()
         agents = [(login, name, f"password of {login}") for login, name in AGENTS]
         admin = administrator(cluster.wait_leader().url, cluster.admin_password)
-        yield cluster, seed(admin, agents, links=[(LINK, "Bench")], limits=NO_LIMITS)
+        yield cluster, seed(admin, agents, DEFAULT_TIMERS, [(LINK, "Bench")], limits=NO_LIMITS)
     finally:
         cluster.kill()
 

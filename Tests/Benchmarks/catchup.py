@@ -29,7 +29,7 @@ from driver.configuration import make_cluster  # noqa: E402
 from driver.consoles import Consoles  # noqa: E402
 from driver.processes import Cluster, binary, bound_to_parent  # noqa: E402
 from driver.seeding import (  # noqa: E402
-    SECRET, administrator, seed, sign_in_all, wait_receiving)
+    NO_REASSIGNMENT, SECRET, administrator, seed, sign_in_all, wait_receiving)
 from driver.waiting import free_ports, pause, wait_until  # noqa: E402
 from times import AT_ONCE_SECONDS, Times  # noqa: E402
 
@@ -180,7 +180,7 @@ def running_cluster(directory, changes=None):
         cluster.start()
         agents = [(login, name, f"password of {login}") for login, name in AGENTS]
         admin = administrator(cluster.wait_leader().url, cluster.admin_password)
-        seeded = seed(admin, agents, limits=NO_LIMITS)
+        seeded = seed(admin, agents, NO_REASSIGNMENT, limits=NO_LIMITS)
         leader = cluster.wait_leader()
         with Consoles(sign_in_all(leader.url, seeded), [leader.url]):
             wait_receiving(seeded, [node.url for node in cluster.nodes])

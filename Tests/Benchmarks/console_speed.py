@@ -21,7 +21,7 @@ from driver import telegram
 from driver.api import request
 from driver.configuration import make_cluster
 from driver.processes import Cluster
-from driver.seeding import SECRET, administrator, seed, sign_in_all
+from driver.seeding import NO_REASSIGNMENT, SECRET, administrator, seed, sign_in_all
 from driver.waiting import free_ports
 from playwright.sync_api import Browser, Page, sync_playwright
 from scale import NO_LIMITS
@@ -61,7 +61,7 @@ class Desk:
         self.url, self.browser = cluster[1].url, browser
         self.seeded = seed(
             administrator(self.url, cluster.admin_password),
-            [("ana", "Ana", "password of Ana")], limits=NO_LIMITS)
+            [("ana", "Ana", "password of Ana")], NO_REASSIGNMENT, limits=NO_LIMITS)
         self.cookie = sign_in_all(self.url, self.seeded)[0].cookie
 
     def write(self, update: int, customer: int, text: str) -> None:

@@ -26,7 +26,13 @@ from catchup import CONNECTIONS, load, seconds_of  # noqa: E402
 from driver.configuration import make_cluster  # noqa: E402
 from driver.consoles import Consoles  # noqa: E402
 from driver.processes import Cluster, binary, bound_to_parent  # noqa: E402
-from driver.seeding import administrator, seed, sign_in_all, wait_receiving  # noqa: E402
+from driver.seeding import (  # noqa: E402
+    NO_REASSIGNMENT,
+    administrator,
+    seed,
+    sign_in_all,
+    wait_receiving,
+)
 from driver.waiting import free_ports, wait_until  # noqa: E402
 from scale import AGENTS, NO_LIMITS  # noqa: E402
 from times import Times  # noqa: E402
@@ -59,7 +65,7 @@ class Crowd:
         self.cluster.start()
         agents = [(login, name, f"password of {login}") for login, name in AGENTS]
         admin = administrator(first.url, self.cluster.admin_password)
-        self.seeded = seed(admin, agents, limits=NO_LIMITS)
+        self.seeded = seed(admin, agents, NO_REASSIGNMENT, limits=NO_LIMITS)
         # Who never signed in is given nothing.
         sign_in_all(first.url, self.seeded)
         if sessions:

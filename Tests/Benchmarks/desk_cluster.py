@@ -12,7 +12,7 @@ from typing import Any
 from driver.api import Api
 from driver.configuration import make_cluster
 from driver.processes import Cluster
-from driver.seeding import SECRET, administrator
+from driver.seeding import DEFAULT_TIMERS, SECRET, administrator
 from driver.waiting import free_ports
 
 Json = dict[str, Any]
@@ -112,7 +112,7 @@ def _add_bot(admin: Api, number: int, members: list[Json]) -> Json:
     token, link = f"{100_000_000 + number}:{'A' * 35}", f"ads{number}"
     project = admin.post("/api/v1/projects", {
         "name": f"Support {number}", "botUsername": f"support_{number}_bot", "token": token,
-        "webhookSecret": SECRET})["id"]
+        "webhookSecret": SECRET, **DEFAULT_TIMERS})["id"]
     admin.put(f"/api/v1/projects/{project}/members", [
         {"agent": member["agent"], "inScope": not member["isManager"],
          "permissions": ["view", "manage"] if member["isManager"] else ["reply", "transfer"]}

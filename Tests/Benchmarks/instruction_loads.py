@@ -11,7 +11,7 @@ import bench
 import desk_load
 from desk_cluster import Json, populate
 from driver.processes import Node
-from driver.seeding import SECRET, administrator, seed, sign_in_all, wait_receiving
+from driver.seeding import DEFAULT_TIMERS, SECRET, administrator, seed, sign_in_all, wait_receiving
 from driver.telegram import FIRST_USER, SECRET_HEADER, update
 from lockstep.world import Console, Script, World
 
@@ -54,7 +54,7 @@ class Loads:
         admin = lockstep.call(lambda: administrator(nodes[0].url, lockstep.cluster.admin_password))
         agents = [(login, name, f"password of {login}") for login, name in bench.AGENTS]
         self._plain = lockstep.call(
-            lambda: seed(admin, agents, links=[(bench.LINK, "Bench")], limits=bench.NO_LIMITS))
+            lambda: seed(admin, agents, DEFAULT_TIMERS, [(bench.LINK, "Bench")], bench.NO_LIMITS))
         for number, api in enumerate(lockstep.call(lambda: sign_in_all(admin.url, self._plain))):
             world.open_console(nodes[number % len(nodes)], api.cookie)
         self._bots, tabs = lockstep.call(lambda: populate(admin, BOTS, AGENTS, MANAGERS))

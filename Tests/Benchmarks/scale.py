@@ -24,7 +24,7 @@ import machine
 import page
 from driver.configuration import make_cluster
 from driver.processes import Cluster, binary, bound_to_parent
-from driver.seeding import administrator, seed, sign_in_all
+from driver.seeding import NO_REASSIGNMENT, administrator, seed, sign_in_all
 from driver.waiting import free_ports, pause, wait_until
 
 CLUSTER = "scale"
@@ -88,7 +88,7 @@ class Scale:
         # Without a reopen window, the filler's sessions are old enough for eviction at once.
         seeded = seed(
             self.admin, [(login, name, f"password of {login}") for login, name in AGENTS],
-            project={"reopenSeconds": 0}, limits=NO_LIMITS)
+            project={"reopenSeconds": 0, **NO_REASSIGNMENT}, limits=NO_LIMITS)
         sign_in_all(self.node.url, seeded)
         self.project = f"/api/v1/projects/{seeded.project}"
         self.node.stop()

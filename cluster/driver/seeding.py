@@ -8,6 +8,10 @@ from .waiting import wait_until
 ALL_PERMISSIONS = ["view", "reply", "transfer", "manage"]
 TOKEN = "123456789:AAFakeTokenForTheStandInOfTelegram1"
 SECRET = "webhook-secret_0123456789"
+# The defaults since feature level 8. A comparison with an older release sets them in both builds.
+DEFAULT_TIMERS = {"firstReplySeconds": 300, "reassignWhenAway": True}
+# For a long load whose agents never answer. The timers would move its sessions.
+NO_REASSIGNMENT = {"firstReplySeconds": 0, "goneSeconds": 0}
 
 
 @dataclasses.dataclass

@@ -87,7 +87,7 @@ struct Conversations {
         _ = node.run(
             sessions.map { id in
                 let session = node.routing.session(id)!
-                return .complete(id, by: session.owner!, version: session.version)
+                return .completeAsRead(session)
             })
     }
 
@@ -133,5 +133,12 @@ struct Conversations {
             Lease(connection: UInt64(number + 1), agent: agent, isVisible: true)
         }
         _ = node.run([.renewLeases(node: 1, incarnation: incarnation, leases)])
+    }
+}
+
+extension Command {
+    /// Completes an assigned session, answered or not. Its agent has read every message.
+    static func completeAsRead(_ session: Session) -> Command {
+        .ifSeen(.complete(session.id, by: session.owner!, version: session.version, seen: .max))
     }
 }

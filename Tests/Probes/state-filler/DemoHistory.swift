@@ -318,7 +318,7 @@ final class DemoHistory {
 
     private func complete(_ id: SessionID) {
         let session = node.routing.session(id)!
-        if let owner = session.owner { run(.complete(id, by: owner, version: session.version)) }
+        if session.owner != nil { run(.completeAsRead(session)) }
     }
 
     // MARK: Randomness
