@@ -170,6 +170,10 @@ class LiveFeed:
         self.socket.send_json({
             "type": "page", "visible": visible, "notifications": "granted", "shown": "0"})
 
+    def touch(self):
+        """Reports that the agent has used the pointer or the keyboard."""
+        self.socket.send_json({"type": "active"})
+
     def wait_for(self, what, condition, seconds=10):
         """Reads until an event satisfies the condition, and gives it."""
         seen, deadline = 0, time.monotonic() + seconds

@@ -191,9 +191,9 @@ def test_a_stop_ends_a_snooze(shop: Shop) -> None:
     desk.open_console("Ana")
     desk.write(user, "Hello")
     session, until = desk.session_of(user), datetime.now(UTC) + timedelta(hours=1)
-    desk.browser("Ana").post(f"/api/v1/sessions/{session['id']}/snooze", {
-        "version": session["version"], "until": until.isoformat(timespec="milliseconds")})
-    path = f"/api/v1/sessions/{session['id']}"
+    ana, path = desk.browser("Ana"), f"/api/v1/sessions/{session['id']}"
+    ana.post(f"{path}/reply", {"text": "I will write in an hour"})
+    ana.act(session, "snooze", until=until.isoformat(timespec="milliseconds"))
     assert "snoozedUntil" in shop.admin.get(path)
     desk.write(user, "/stop")
     woken = shop.admin.get(path, fresh=1)

@@ -129,6 +129,9 @@ def test_data_of_level_1_is_opened_served_raised_and_goes_on(old_node, rows):
     old_node.start()
     old_node.wait_ready()
     assert old_node.status()["level"] == NEWEST and sessions() == expected
+    project = admin.get("/api/v1/projects/7")
+    assert (project["reassignWhenAway"], project["firstReplySeconds"]) == (True, None)
+    assert project["botProgram"]["handoverCommands"] == ["/agent"]
     write(new_user() + NEW)
 
 
@@ -245,10 +248,21 @@ def test_the_features_since_level_4_are_found_before_and_after_the_raise(old_nod
             found = facts_since_level_7(admin, kept["made7"])
             assert without_new_fields(found, kept["since7"]) == kept["since7"]
         assert level(old_node, "raise").returncode == 0
+        if kept["level"] < 8:
+            expect_defaults_of_level_8(kept)
     if "since6" in kept:
         check_level_6(old_node, admin, kept)
     if "since7" in kept:
         check_level_7(old_node, admin, kept)
+
+
+def expect_defaults_of_level_8(kept):
+    """The raise turns `reassignWhenAway` on, and fills every empty list of handover commands."""
+    for name in kept["made4"]:
+        program = kept["since4"][name]["settings"]["botProgram"]
+        program["handoverCommands"] = program["handoverCommands"] or ["/agent"]
+    for name in kept.get("made7", ()):
+        kept["since7"][name]["settings"]["reassignWhenAway"] = True
 
 
 def check_level_6(node, admin, kept):
@@ -426,8 +440,10 @@ class Reopened:
         wait_until(f"{name} receives", lambda: self.admin.get(path)["presence"] == "receiving")
 
         def stay_present():
-            """A console that does not show its new sessions would become stale."""
+            """A console that does not show its new sessions would become stale, and an agent who
+            does not touch it would become idle."""
             feed.socket.keep_alive()
+            feed.touch()
             feed.socket.send_json({"type": "page", "visible": True, "notifications": "granted",
                                    "shown": str(self.node.status()["commit"])})
 

@@ -106,14 +106,20 @@ def test_an_ended_snooze_and_a_late_edit_are_pushed(node, standin, subscribe):
         return [shown(each.wait(count)[count - 1]) for each in (discreet, chinese)]
 
     wait(1)
-    until = log_time(desk, seconds=10).isoformat(timespec="milliseconds")
-    ana.post(f"{path}/snooze", {"version": session["version"], "until": until})
+    standin.customer_opens(desk.bot, int(session["customer"]["id"]))
+    ana.post(f"{path}/reply", {"text": "Until later"})
+    hurry_until(desk, "the reply is sent", lambda: any(
+        each.get("delivery") == "sent" for each in ana.history(session["id"])))
+    ana.act(session, "snooze", until=log_time(desk, seconds=10).isoformat(timespec="milliseconds"))
     node.advance(10, step=10)
-    assert wait(2) == [("woke", "Snooze ended", "Shop"), ("woke", "暂缓已结束：Customer", "Hello")]
-    ana.act(ana.get(path), "complete")
+    assert wait(2) == [
+        ("woke", "Snooze ended", "Shop"), ("woke", "暂缓已结束：Customer", "Until later")]
     edit(desk, session, "Wrong address")
     assert wait(3) == [
-        ("edited", "Message edited", "Shop"), ("edited", "消息已编辑：Customer", "Shop")]
+        ("edited", "Message edited", "Shop"), ("edited", "消息已编辑：Customer", "Wrong address")]
+    ana.act(ana.get(path), "complete")
+    edit(desk, session, "Cancel the order")
+    assert [kind for kind, _, _ in wait(4)] == ["assigned"] * 2, "the edit reopens the session"
 
 
 def test_a_poor_rating_is_pushed_to_managers(node, standin, subscribe):

@@ -21,7 +21,8 @@ def answered(desk, name):
 
 @pytest.mark.quick
 def test_a_session_leaves_an_agent_who_is_away_and_everybody_learns_why(new_desk):
-    desk = new_desk("Ana", "Wei", project={"goneSeconds": 1}, permissions=ALL)
+    desk = new_desk(
+        "Ana", "Wei", project={"goneSeconds": 1, "reassignWhenAway": False}, permissions=ALL)
     project = f"/api/v1/projects/{desk.id}"
     desk.open_consoles()
     user, path = answered(desk, "Ana")
@@ -47,8 +48,7 @@ def test_a_session_leaves_an_agent_who_is_away_and_everybody_learns_why(new_desk
 
 def test_a_warning_and_its_deadline_survive_the_leader(new_cluster):
     cluster = new_cluster(nodes=3)
-    desk = Desk(cluster, None, ["Ana", "Wei"], permissions=ALL,
-                project={"goneSeconds": 600, "reassignWhenAway": True})
+    desk = Desk(cluster, None, ["Ana", "Wei"], permissions=ALL, project={"goneSeconds": 600})
     node = follower(cluster).number
     for name in ("Ana", "Wei"):
         desk.open_console(name, node)

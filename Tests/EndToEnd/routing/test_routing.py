@@ -238,7 +238,7 @@ def test_completed_is_reopened_by_the_customer_for_the_last_owner(new_desk, thre
     assert after["decision"]["cause"] == "reopen"
 
 
-def test_an_edit_or_a_button_opens_nothing_anew(new_desk):
+def test_an_old_edit_without_an_original_reopens_nothing(new_desk):
     desk = new_desk("Ana", permissions=ALL)
     desk.open_console("Ana")
     user = new_user()

@@ -100,25 +100,30 @@ def test_a_scheduled_rating_question_and_a_comment_survive(cluster):
 
 
 def test_a_snooze_and_a_mention_survive(cluster):
-    desk = Desk(cluster, None, ["Ana", "Wei"], permissions=("view", "reply"))
+    desk = Desk(cluster, cluster.standin, ["Ana", "Wei"], permissions=("view", "reply"))
     other = follower(cluster).number
     desk.open_console("Ana", other)
-    _, session = own_session(desk, "Ana")
+    user, session = own_session(desk, "Ana")
     ana, wei = desk.browser("Ana", other), desk.browser("Wei", other)
     path = f"/api/v1/sessions/{session['id']}"
 
     def snooze(**period):
         until = log_time(desk, **period).isoformat(timespec="milliseconds")
-        ana.post(f"{path}/snooze", {"version": session["version"], "until": until})
+        ana.act(session, "snooze", until=until)
 
+    cluster.standin.customer_opens(desk.bot, user)
+    ana.post(f"{path}/reply", {"text": "I will call you"})
+    hurry_until(desk, "the reply is sent", lambda: any(
+        each.get("delivery") == "sent" for each in ana.history(session["id"])))
     ana.post(f"{path}/remarks", {"text": "@Wei please look", "mentions": [desk.ids["Wei"]]})
     desk.open_console("Wei", other)
     snooze(hours=1)
     desk.close_console("Ana")
+    desk.admin.put(f"/api/v1/projects/{desk.id}", {"goneSeconds": 2})
     snooze(seconds=6)
     lose_leader(cluster)
-    [woken] = hurry_until(desk, "Wei has the session", lambda: wei.sessions("mine"))
-    assert woken["id"] == session["id"] and "wokeAt" in woken
+    [woken] = hurry_until(desk, "Wei has the session", lambda: wei.sessions("mine"), within=15)
+    assert woken["id"] == session["id"] and "wokeAt" in woken and woken["isUnopened"]
     assert [each["kind"] for each in wei.history(session["id"])][-2:] == ["woke", "rerouted"]
     assert len(wei.get("/api/v1/me/mentions")["items"]) == 1
     desk.close()

@@ -12,8 +12,7 @@ def after(**delta):
 
 
 def snooze(api, session, **delta):
-    return api.post(f"/api/v1/sessions/{session['id']}/snooze",
-                    {"version": session["version"], "until": after(**delta)})
+    return api.act(session, "snooze", until=after(**delta))
 
 
 def own_session(desk, name):
@@ -31,6 +30,8 @@ def test_a_snooze_frees_capacity_until_the_customer_writes(new_desk):
     _, second = own_session(desk, "Ana")
     assert second["state"] == "unassigned"
     path = f"/sessions/{first['id']}"
+    desk.standin.customer_opens(desk.bot, user)
+    ana.post(f"/api/v1{path}/reply", {"text": "I will ask the warehouse"})
     for until in ("tomorrow", after(seconds=-5), after(days=367)):
         refusal = ana.attempt("POST", f"/api/v1{path}/snooze",
                               {"version": first["version"], "until": until})

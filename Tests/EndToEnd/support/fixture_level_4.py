@@ -31,7 +31,7 @@ class Project(Desk):
         super().__init__(
             cluster, standin, [agent], permissions=ALL, limits=NO_LIMITS, links=["ad"], project={
                 "intake": "polling", "assignOffline": {"afterSeconds": 0}, "goneSeconds": 0,
-                "autoCompleteSeconds": 0, **settings})
+                "firstReplySeconds": 0, "autoCompleteSeconds": 0, **settings})
         standin.configure(self.bot, rate_limited=False)
         self.url = f"/api/v1/projects/{self.id}"
         self.agent = self.browser(agent)

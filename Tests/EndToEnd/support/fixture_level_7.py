@@ -34,7 +34,7 @@ class Team(Desk):
 
     def __init__(self, cluster, standin, *names, **settings):
         super().__init__(cluster, standin, names, permissions=SELLER, limits=UNLIMITED, project={
-            "goneSeconds": 0, "autoCompleteSeconds": 0, **settings})
+            "goneSeconds": 0, "firstReplySeconds": 0, "autoCompleteSeconds": 0, **settings})
         standin.configure(self.bot, rate_limited=False)
         self.url = f"/api/v1/projects/{self.id}"
         self.users, self.sessions = {}, {}
@@ -224,6 +224,8 @@ def use_absence(cluster, standin):
         team.admin.put(team.url, {"goneSeconds": 1})
         team.arrives("lost", "Are you there?")
         team.wait_agent("lost", "Abe")
+        # Without an answer, he would be idle under so short a limit.
+        team.answers("lost")
         # The warning comes halfway, which leaves five seconds to raise the limit.
         team.admin.put(team.url, {"goneSeconds": 10})
         team.arrives("warned", "Are you there?")
