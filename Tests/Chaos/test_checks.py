@@ -266,6 +266,11 @@ def customer_stays_with_an_absent_agent(evidence):
         "decision": {"chosen": {"id": "absent"}, "method": "mode", "candidates": []}}]
 
 
+def customer_is_forgotten(evidence):
+    question = {"at": "1970-01-01T00:00:00Z", "kind": "message", "from": "customer"}
+    evidence.afternoon = {"histories": {"1": [question]}, "listed": [], "begin": 0, "end": 7200}
+
+
 FALSIFIED = {
     "one_speaker": [program_reads_the_persons_message, program_reads_its_backlog_after_the_handover,
                     agent_claims_without_a_handover, bot_session_beside_a_persons],
@@ -293,6 +298,7 @@ FALSIFIED = {
     "webhook_moves_once": [webhook_stays_out_of_reach],
     "timers_wait": [notice_counts_as_an_answer],
     "nobody_waits_too_long": [customer_stays_with_an_absent_agent],
+    "nobody_is_left_waiting": [customer_is_forgotten],
 }
 
 

@@ -45,6 +45,14 @@ def test_a_timely_move_is_accepted(steps):
     assert problems_in(steps) == []
 
 
+@pytest.mark.parametrize(("replied", "problems"), [(1, []), (2, ["after only 2.000 s"])])
+def test_an_agent_is_idle_only_if_they_have_not_acted_in_any_session(replied, problems):
+    other = [item_of("0 ask b"), {**item_of(f"{replied} reply"), "agent": {"id": "b"}}]
+    moved = [item_of(step) for step in ("0 ask b", "4 move b idle a b")]
+    assert replay({"1": moved, "2": other}, "a").problems == [
+        f"session 1 moved as idle {each}" for each in problems]
+
+
 def test_a_reply_in_doubt_does_not_end_the_wait():
     items = [item_of(step) for step in ("0 ask b", "1 reply", "3 move b unanswered a")]
     items[1]["delivery"] = "uncertain"

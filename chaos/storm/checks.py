@@ -9,8 +9,8 @@ import pathlib
 from collections.abc import Iterator
 
 from . import (
-    auto_completion, claims, lost_requests, readiness, reassignment, relay, speakers, turn,
-    undelivered, wgl)
+    auto_completion, claims, lost_requests, promise, readiness, reassignment, relay, speakers,
+    turn, undelivered, wgl)
 from .timeline import COMPLETED, Impossible, replay
 
 # Ways in which nobody named the agent.
@@ -56,14 +56,19 @@ class Evidence:
     them."""
     remaining_agent: str | None = None
     """The agent of that project who was present at the end."""
+    default_project: str | None = None
+    """The project with untouched settings. Only `promise` follows its messages."""
+    afternoon: dict | None = None
+    """What became of that project's customers while a colleague was free; see `promise.judge`."""
 
     def __post_init__(self):
         self.sessions = [
             each for each in self.exports[0]
-            if each["project"] not in (self.menu_project, self.timer_project)
+            if each["project"] not in (self.menu_project, self.timer_project, self.default_project)
             and each["id"] not in self.absence_histories]
         self.reassignments = reassignment.replay(
             self.absence_histories, self.remaining_agent, undelivered.failures(self.operations))
+        self.promise = promise.judge(**self.afternoon) if self.afternoon else promise.Findings()
         self.timers = auto_completion.replay(
             [each for each in self.exports[0] if each["project"] == self.timer_project],
             self.operations)
@@ -367,6 +372,12 @@ def nobody_waits_too_long(evidence: Evidence) -> Iterator[str]:
     yield from evidence.reassignments.problems
 
 
+def nobody_is_left_waiting(evidence: Evidence) -> Iterator[str]:
+    """With untouched settings and while a colleague is free, a waiting customer is answered, moved
+    or in a manager's list within an hour."""
+    yield from evidence.promise.problems
+
+
 def planned_changes_deliver(evidence: Evidence) -> Iterator[str]:
     """A planned change of leader makes no message uncertain."""
     yield from undelivered.after_planned_changes(evidence.operations)
@@ -404,8 +415,9 @@ CHECKS = [
     nodes_agree, processes_stay, answers_expected, updates_once, one_open_session, one_owner,
     exact_turn, nobody_absent, claims_linearizable, cursor_linearizable, replies_once,
     clicks_once, reads_agree, one_speaker, program_updates, messages_reach, requests_listed,
-    timers_wait, nobody_waits_too_long, planned_changes_deliver, question_or_person,
-    ready_nodes_serve, replies_stay_queued, other_chats_go_on, webhook_moves_once]
+    timers_wait, nobody_waits_too_long, nobody_is_left_waiting, planned_changes_deliver,
+    question_or_person, ready_nodes_serve, replies_stay_queued, other_chats_go_on,
+    webhook_moves_once]
 
 
 def judge(evidence):

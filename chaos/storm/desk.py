@@ -108,11 +108,11 @@ class Agent:
         elif verb == "named":
             to = self.random.choice([each for each in self.colleagues if each != self.id])
             await self._change("transfer", session, version, node, to=to, confirm=True)
-        else:
-            done = await self._change(
-                "give-back" if verb == "giveBack" else verb, session, version, node)
-            if verb == "complete" and done:
+        elif verb == "complete":
+            if done := await self._change(verb, session, version, node, seen=item["seen"]):
                 self.completed.append((session, done["version"]))
+        else:
+            await self._change("give-back" if verb == "giveBack" else verb, session, version, node)
 
     async def _list(self, node, which):
         call = self.history.invoke("list", agent=self.id, node=node, which=which)
@@ -127,7 +127,7 @@ class Agent:
         call.ok(index=int(page["index"]), items=[
             [item["id"], item["version"], item["state"], (item["owner"] or {}).get("id")]
             for item in page["items"]])
-        return page["items"]
+        return [{**item, "seen": page["index"]} for item in page["items"]]
 
     async def _change(self, verb, session, version, node, **body):
         call = self.history.invoke(

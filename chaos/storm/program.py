@@ -5,6 +5,7 @@ import json
 import random
 from typing import Any
 
+from driver.api import NEED_SEEN
 from driver.bot_api import PROGRAM_PATH
 
 from .client import Browser, NoAnswer, NodeClient, NotSent
@@ -96,10 +97,10 @@ class Partner:
                 continue
             if sessions := answer.json().get("items"):
                 [verb] = self.random.choices(list(ACTIONS[query]), list(ACTIONS[query].values()))
-                await self._do(verb, self.random.choice(sessions))
+                await self._do(verb, self.random.choice(sessions), answer.json()["index"])
 
-    async def _do(self, verb: str, session: dict[str, Any]) -> None:
-        body = {"version": session["version"]}
+    async def _do(self, verb: str, session: dict[str, Any], seen: str) -> None:
+        body = {"version": session["version"], **({"seen": seen} if verb in NEED_SEEN else {})}
         if verb == "reply":
             self.replies += 1
             body = {"text": f"Answer {self.id}-{self.replies}"}

@@ -13,8 +13,9 @@ from typing import Any
 Json = dict[str, Any]
 
 FIRST_REPLY_SECONDS, ABSENCE_SECONDS, MAX_MOVES = 2, 3, 2
-LIMITS = {"unanswered": FIRST_REPLY_SECONDS, "gone": ABSENCE_SECONDS, "away": ABSENCE_SECONDS}
-ABSENT = {"away", "offline", "notReceiving"}
+LIMITS = {"unanswered": FIRST_REPLY_SECONDS,
+          **dict.fromkeys(("gone", "away", "idle"), ABSENCE_SECONDS)}
+ABSENT = {"away", "idle", "offline", "notReceiving"}
 
 
 @dataclasses.dataclass
@@ -41,8 +42,9 @@ class Wait:
 class Conversation:
     """Follows one session's history."""
 
-    def __init__(self, name: str, findings: Findings) -> None:
+    def __init__(self, name: str, findings: Findings, actions: dict[str, list[float]]) -> None:
         self.name = name
+        self.actions = actions
         self.findings = findings
         self.owner: str | None = None
         self.assigned_at = 0.0
@@ -50,7 +52,7 @@ class Conversation:
         self.is_requeued = False
 
     def take(self, item: Json, was_doubted: bool) -> None:
-        at = datetime.datetime.fromisoformat(item["at"]).timestamp()
+        at = seconds_of(item["at"])
         if item["from"] == "customer":
             self.wait = self.wait or Wait(at)
         elif item["from"] == "agent" and item["kind"] == "message":
@@ -84,6 +86,9 @@ class Conversation:
         # An agent who was offline has been using their time since they left, even if their console
         # has reconnected since.
         start = max(self.assigned_at, self.wait.since if reason == "unanswered" else 0)
+        if reason == "idle":
+            # Any of an agent's customers can have waited the full time, so only actions count.
+            start = max((each for each in self.actions[agent] if each < at), default=0)
         if at - start < LIMITS[reason] - 0.0005:
             self._report(f"moved as {reason} after only {at - start:.3f} s")
         if reason != "unanswered" and not reasons & ABSENT:
@@ -112,6 +117,20 @@ class Conversation:
         self.owner, self.assigned_at, self.is_requeued = chosen, at, False
 
 
+def seconds_of(time: str) -> float:
+    """A time of the API in seconds since 1970."""
+    return datetime.datetime.fromisoformat(time).timestamp()
+
+
+def _actions(histories: dict[str, list[Json]]) -> dict[str, list[float]]:
+    """When each agent replied or transferred a session."""
+    actions = collections.defaultdict(list)
+    for item in (item for items in histories.values() for item in items):
+        if item["kind"] in ("message", "transferred") and item.get("agent"):
+            actions[item["agent"]["id"]].append(seconds_of(item["at"]))
+    return actions
+
+
 def _reasons(candidate: Json) -> set[str]:
     return {reason["code"] for reason in candidate["reasons"]}
 
@@ -122,9 +141,9 @@ def replay(
 ) -> Findings:
     """Follows the project's sessions. `remaining` is the agent who was present at the end, and
     `doubted` has the session and ordinal of each message that was ever failed or uncertain."""
-    findings = Findings()
+    findings, actions = Findings(), _actions(histories)
     for name, items in histories.items():
-        conversation = Conversation(name, findings)
+        conversation = Conversation(name, findings, actions)
         for ordinal, item in enumerate(items):
             conversation.take(item, (name, ordinal) in doubted)
         wait = conversation.wait

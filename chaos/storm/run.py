@@ -3,6 +3,7 @@
 import argparse
 import collections
 import contextlib
+import dataclasses
 import json
 import os
 import pathlib
@@ -21,7 +22,7 @@ from driver.processes import Cluster, binary
 from driver.seeding import administrator, wait_receiving
 from driver.waiting import free_ports, pause, wait_until
 
-from . import checks, lost_requests, namespaces, program, undelivered
+from . import checks, default_bot, lost_requests, namespaces, program, undelivered
 from .disks import Disks, can_mount
 from .faults import CATCHING_UP_SECONDS, KINDS, plan
 from .history import History, read_history
@@ -178,7 +179,7 @@ class Run:
         self.storm.bot_api = self.workload.bot_api
         planned = plan(arguments.seed, arguments.faults, arguments.minutes)
         self.say(f"seed {arguments.seed}: {len(planned)} faults planned, {self.network.name}")
-        with Pages(browsers, urls, arguments.seed):
+        with Pages(browsers, urls, arguments.seed, self.workload.remaining_browser):
             wait_receiving(self.workload.seeded[0], urls)
             self.workload.start()
             pause(WARM_UP_SECONDS)
@@ -212,7 +213,7 @@ class Run:
             "equal exports", lambda: self._exports(nodes, admin), LEVEL_SECONDS, every=1.0)
         links = admin.at(nodes[0].url).get("/api/v1/links")["items"]
         workload = self.workload
-        return checks.Evidence(
+        evidence = checks.Evidence(
             self.history.read(), exports, links,
             [workload.seeded[0].project], workload.lists,
             [(int(each["applied"]), each["digest"]) for each in level],
@@ -223,7 +224,21 @@ class Run:
             [{"kind": each.kind, "begin": self.history.moment(each.started),
               "end": self.history.moment(each.healed)} for each in self.storm.done],
             {each["id"]: admin.at(nodes[0].url).history(each["id"]) for each in exports[0]
-             if each["project"] == workload.absence_project}, workload.absent_team.remaining)
+             if each["project"] == workload.absence_project}, workload.absent_team.remaining,
+            workload.default_project)
+        # This comes last, because skipped time also passes in the other projects.
+        return dataclasses.replace(evidence, afternoon=self._afternoon())
+
+    def _afternoon(self):
+        """Lets time pass in the project with untouched settings; None if the clocks can't move."""
+        if not self.shims:
+            self.say(f"nobody_is_left_waiting is not checked: it {REQUIREMENTS['shim']}")
+            return None
+        self.say("skipping time in the project with untouched settings")
+        workload = self.workload
+        return default_bot.Afternoon(
+            self.cluster, list(self.shims.values()), workload.admin, workload.default_project,
+            workload.default_browsers).run()
 
     def _wait_for_menu_timeouts(self):
         """Gives the menu time to hand over its last requests. The checks report any that stay."""
@@ -278,6 +293,7 @@ class Run:
             "snapshots": self._snapshots(),
             "timers": evidence and evidence.timers.counts,
             "reassignments": evidence and evidence.reassignments.counts,
+            "untouched_settings": evidence and evidence.promise.counts,
             "planned_changes": {
                 "made": sum(each.op == "planned-change" for each in operations),
                 "checked": len(undelivered.undisturbed_changes(operations))},

@@ -13,7 +13,8 @@ HOLDERS = {
     "handover": PERSON, "reopened": PERSON, "returnedToBot": BOT,
     "completed": NOBODY, "autoCompleted": NOBODY, "botEnded": NOBODY}
 # Events that are possible only after a handover.
-AGENT_EVENTS = {"assigned", "claimed", "transferred", "tookOver", "gaveBack", "requeued"}
+AGENT_EVENTS = {
+    "assigned", "claimed", "transferred", "tookOver", "gaveBack", "requeued", "rerouted"}
 
 # A chat's ID and a message's ID.
 Message = tuple[int, int]

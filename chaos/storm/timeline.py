@@ -67,7 +67,7 @@ def _after(now, event):
     if kind == "transferred":
         _expect(now.state != COMPLETED and to and to != now.owner, now, event)
         return _turn(now, event, ASSIGNED, to)
-    if kind in ("gaveBack", "requeued"):
+    if kind in ("gaveBack", "requeued", "rerouted"):
         _expect(now.state == ASSIGNED and now.owner == agent, now, event)
         return _waiting_or_given(now, event, to)
     if kind == "completed":

@@ -5,7 +5,8 @@ import threading
 
 from driver.seeding import SECRET, seed, sign_in_all
 
-from . import absence_bot, menu_bot, program, readiness, timer_bot, undelivered, webhook_bot
+from . import (
+    absence_bot, default_bot, menu_bot, program, readiness, timer_bot, undelivered, webhook_bot)
 from .client import Browser, NodeClient
 from .customers import Bot, Customers
 from .desk import Agent, Manager
@@ -22,8 +23,8 @@ TURN, CLAIM = 0, 1
 
 class Workload:
     """Two projects with six agents and a manager, one with a program, one with a menu, one with a
-    short auto-complete time, one with absent agents, one with a registered webhook, and the
-    customers of all seven."""
+    short auto-complete time, one with absent agents, one with untouched settings, one with a
+    registered webhook, and the customers of all eight."""
 
     def __init__(self, history, seed_number, rate, click_rate):
         self.history = history
@@ -82,13 +83,13 @@ class Workload:
         self.lists = {each.project: everybody for each in self.seeded}
         self.bot_api = BotAPI(hub, bot_port, self.history)
         browsers += [self._prepare_menu(clients, limits), *self._prepare_timer(clients)]
-        browsers += self._prepare_absences(clients)
+        browsers += self._prepare_absences(clients) + self._prepare_defaults(clients)
         self.deliveries = webhook_bot.Deliveries(
             self.customers,
             Bot(seed(admin, [], webhook_bot.SETTINGS).project, len(self.bots) + 3, 0, []),
             self.bot_api.webhooks[webhook_bot.BOT], self.manager.browser)
         for project in (*self.lists, self.program_project, self.menu_project, self.timer_project,
-                        self.absence_project):
+                        self.absence_project, self.default_project):
             admin.post(f"/api/v1/projects/{project}/hooks", {
                 "url": f"http://{hub}:{bot_port}{undelivered.HOOK_PATH}",
                 "events": ["message.failed"]})
@@ -143,7 +144,21 @@ class Workload:
         self.absent_team = absence_bot.Team(
             self.customers, Bot(seeded.project, len(self.bots) + 2, 0, []), self.bot_api, agents,
             str(self.seed))
+        self.remaining_browser = browsers[0]
         return browsers
+
+    def _prepare_defaults(self, clients):
+        """Makes the project with untouched settings; returns its agents' browsers."""
+        seeded = seed(self.admin, default_bot.AGENTS, default_bot.SETTINGS, (), None, PERMISSIONS)
+        self.default_project = seeded.project
+        self.default_browsers = sign_in_all(self.admin.url, seeded)
+        agents = {
+            agent["id"]: Browser(clients, api.cookie)
+            for agent, api in zip(seeded.agents, self.default_browsers)}
+        self.default_team = default_bot.Team(
+            self.customers, Bot(seeded.project, len(self.bots) + 4, 0, []), self.bot_api, agents,
+            f"{self.seed} defaults")
+        return self.default_browsers
 
     def listed(self, url):
         """The sessions in the lists of the menu's agent. The queue is read twice, because a session
@@ -183,7 +198,8 @@ class Workload:
         customers = asyncio.create_task(self.customers.run())
         await asyncio.gather(
             customers, self.program.run(customers), self.partner.run(), self.manager.run(),
-            self.hasty.run(), self.absent_team.run(), self.deliveries.run(),
+            self.hasty.run(), self.absent_team.run(), self.default_team.run(),
+            self.deliveries.run(),
             menu_bot.turn_day_and_night(self.customers, self.manager.browser, self.menu_project),
             timer_bot.alternate_modes(self.customers, self.manager.browser, self.timer_project),
             *(readiness.probe(self.customers, each.url) for each in self.customers.clients),

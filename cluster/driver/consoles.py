@@ -71,13 +71,16 @@ class Consoles:
             try:
                 socket = WebSocket(
                     url, "/api/v1/live", {"Cookie": api.cookie}, api.tls, timeout=3)
-                socket.send_json({
-                    "type": "page", "visible": True, "notifications": "granted", "shown": "0"})
+                socket.send_json(self._page(number))
             except (OSError, HandshakeError):
                 self._waiting.append((now + _RETRY_SECONDS, number, place + 1))
                 continue
             self._open.add(socket)
             self._selector.register(socket, selectors.EVENT_READ, (number, place))
+
+    def _page(self, number: int) -> dict[str, object]:
+        """The first message of the page with this number."""
+        return {"type": "page", "visible": True, "notifications": "granted", "shown": "0"}
 
     def _read(self, socket, number, place):
         try:
