@@ -53,7 +53,7 @@ def test_a_feed_gets_only_what_it_displays_or_counts(desk):
     ana, mia, plain = desk.feeds["Ana"], *(LiveFeed(desk.browser("Mia")) for _ in range(2))
     watch(ana)
     watch(mia)
-    user, session = new_session(desk, "First", ana, mia, plain)
+    user, _ = new_session(desk, "First", ana, mia, plain)
     desk.write(user, "Second")
     new_session(desk, "Other", ana, mia, plain)
     assert previews(mia) == ["First", "Other"]
