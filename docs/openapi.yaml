@@ -1297,7 +1297,7 @@ paths:
             so the client can request their history at once, with that index as `Roundhouse-At-Least`, and miss no item.
         - `away` (`away`): Sets the caller's away status.
         - `active`: Reports that the agent used the pointer, keyboard or touch screen, which keeps them from becoming
-          `idle`. Send it at most once every 3 seconds. Connecting without `after` and a tab becoming visible also count.
+          `idle`. Send it at most once every 3 seconds. Connecting without `after` and showing the tab also count.
         - `ping`: Asks for a `pong`. Browsers cannot send the WebSocket protocol's own ping.
       parameters:
         - name: after
@@ -10565,7 +10565,7 @@ components:
             - `rerouted`: A timer took the session away from `agent`. `text` is `unanswered`, `gone` or `unopened`,
               or `away` and `idle` with `reassignWhenAway`, and `overdue` with `reassignOverdue`. `to` is present if the
               session went straight to another agent.
-            - `alerted`: The customer waited too long for `agent`, or in the queue if `agent` is absent. See `isAlerted`.
+            - `alerted`: The customer waited too long for `agent`, or in the queue if the item has no `agent`.
             - `replyTarget`: `agent` answered within the reply target, or had the session when the target ran out.
             - `autoCompleted`: The auto-complete timer completed the session.
             - `blocked`, `unblocked`: The customer blocked or unblocked the bot.
