@@ -72,8 +72,11 @@ def test_the_warning_about_missing_keys_covers_no_banner_and_ends(new_office, en
 
 def test_read_marks_and_dismissed_warnings_move_along(new_office):
     office = new_office(3)
+    project = f"/api/v1/projects/{office.project}"
+    # The session that the console opens with must have no timer, so that only one is lost.
+    office.admin.put(project, {"firstReplySeconds": 0})
     page = console(office)
-    project, warning = f"/api/v1/projects/{office.project}", page.locator(".notice.lasting")
+    warning = page.locator(".notice.lasting")
     office.add_agent("Wei")
     office.admin.put(project, {"firstReplySeconds": 60})
     office.customer_writes("Lost One", "Hello")

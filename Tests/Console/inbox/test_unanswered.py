@@ -105,7 +105,7 @@ def test_every_view_follows_edits_and_deletions(office):
     expect(chat.page.locator(".talk > .blank")).to_be_visible()
     # An edit reopens the completed session.
     chat.act("edit", message_id=chat.first, text="Send it to Main Street 9")
-    expect(chat.page.locator(".session.fresh")).to_contain_text("Message edited")
+    expect(chat.page.locator(".session.fresh")).to_contain_text("Main Street 9")
     expect(chat.page.locator(".toast", has_text="Main Street 9")).to_be_visible()
     expect(other.locator(".tabs .calling")).to_have_text("1")
     assert office.session_of(chat.user)["state"] == "assigned"
