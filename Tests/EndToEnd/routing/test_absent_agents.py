@@ -162,7 +162,7 @@ def test_the_hour_in_the_queue_counts_while_agents_are_present_unless_there_is_a
     office = Office(cluster, "Ana", claimOnly=True)
     targeted = Office(cluster, "Wei", claimOnly=True, replyTargetSeconds=5 * HOUR)
     session, _ = office.writes(), targeted.writes()
-    cluster.advance(2 * HOUR, step=2 * HOUR)
+    office.stays_closed(2 * HOUR)
     office.comes("Ana")
     targeted.comes("Wei")
     office.passes(HOUR - MINUTE)

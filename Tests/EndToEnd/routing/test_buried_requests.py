@@ -62,9 +62,11 @@ def test_only_a_current_seen_ends_an_unanswered_session(office, verb):
     assert outcome(office, session, verb, **body, **ana.seen_field(session["id"])) == (200, None)
 
 
-def test_the_command_line_completes_an_unanswered_session(office):
-    session = admin_json(office.cluster, "session", "complete", office.writes()["id"])
-    assert session["state"] == "completed"
+def test_the_command_line_completes_an_unanswered_session_only_if_confirmed(office):
+    command = office.cluster, "session", "complete", office.writes()["id"]
+    with pytest.raises(AssertionError, match="is unanswered"):
+        admin_json(*command)
+    assert admin_json(*command, "--confirm")["state"] == "completed"
 
 
 @pytest.mark.parametrize("has_failed_reply", [False, True])
@@ -85,14 +87,6 @@ def test_a_customer_who_has_never_been_answered_cannot_be_snoozed(office, has_fa
     assert outcome(office, session, "snooze", **body) == (200, None)
 
 
-def skip_days(office, days):
-    """Skips time in steps that no console would survive, and signs everybody in again."""
-    office.cluster.advance(days * DAY, step=DAY / 2)
-    office.admin.sign_in("admin", office.cluster.admin_password)
-    for agent in office.seeded.agents:
-        office.browsers[agent["name"]].sign_in(agent["login"], agent["password"])
-
-
 @pytest.mark.parametrize("leaves_project", [False, True])
 def test_a_reminder_lasts_over_a_weekend_until_a_person_opens_it(office, leaves_project):
     session = office.snoozes(office.answers(office.writes()), 15 * HOUR)
@@ -100,7 +94,7 @@ def test_a_reminder_lasts_over_a_weekend_until_a_person_opens_it(office, leaves_
     if leaves_project:
         office.admin.put(f"{office.project}/members", [
             {"agent": office.ids["Wei"], "permissions": ["reply"]}])
-    skip_days(office, 3)
+    office.stays_closed(3 * DAY)
     assert office.session(session)["state"] != "completed"
     office.comes("Wei")
     office.until("Wei has it", lambda: office.agent(session) == "Wei", GONE + MINUTE)
@@ -108,7 +102,7 @@ def test_a_reminder_lasts_over_a_weekend_until_a_person_opens_it(office, leaves_
     opened = office.browser("Wei").post(f"/api/v1/sessions/{session['id']}/opened")
     assert "isUnopened" not in opened
     office.goes_home("Wei")
-    skip_days(office, 1.5)
+    office.stays_closed(DAY + HOUR)
     wait_until("auto-complete", lambda: office.session(session)["state"] == "completed")
 
 

@@ -110,9 +110,9 @@ def test_the_backlog_is_shared_among_those_who_usually_work_at_that_time(cluster
         office.comes(*shift)
         office.passes(HOUR)
         office.goes_home(*shift)
-        cluster.advance(7 * HOUR, step=7 * HOUR)
+        office.stays_closed(7 * HOUR)
     leads = [office.writes() for _ in range(6)]
-    cluster.advance(8 * HOUR + 20 * MINUTE, step=9 * HOUR)
+    office.stays_closed(8 * HOUR + 20 * MINUTE)
     office.comes("Ana")
     wait_until("Ana has half", lambda: len(queue(office)) == 3)
     office.comes("Wei")

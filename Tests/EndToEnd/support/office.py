@@ -52,16 +52,19 @@ class Office(Desk):
             with contextlib.suppress(OSError):
                 feed.socket.send_json({
                     "type": "page", "visible": name not in self.hidden,
-                    "shown": str(self.cluster.running()[0].status()["commit"])})
+                    "shown": str(self.cluster[1].status()["commit"])})
                 if name in self.working:
                     feed.touch()
 
-    def close(self) -> None:
-        Desk.close(self)  # type: ignore[no-untyped-call]
-        self.feeds.clear()
-
     def passes(self, seconds: float) -> None:
         self.cluster.advance(seconds, step=STEP)
+
+    def stays_closed(self, seconds: float) -> None:
+        """Skips time in steps that no console would survive, and renews the sign-ins."""
+        self.cluster.advance(seconds, step=DAY / 2)
+        self.admin.sign_in("admin", self.cluster.admin_password)
+        for agent in self.seeded.agents:
+            self.browsers[agent["name"]].sign_in(agent["login"], agent["password"])
 
     def until(self, what: str, condition: Callable[[], object], within: float = MINUTE) -> Any:
         return self.cluster.advance_until(what, condition, within, step=STEP)
