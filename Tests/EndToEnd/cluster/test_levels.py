@@ -247,17 +247,23 @@ def test_the_features_since_level_4_are_found_before_and_after_the_raise(old_nod
         if "since7" in kept:
             found = facts_since_level_7(admin, kept["made7"])
             assert without_new_fields(found, kept["since7"]) == kept["since7"]
+        was_below_8 = old_node.status()["level"] < 8
         assert level(old_node, "raise").returncode == 0
-        if kept["level"] < 8:
-            expect_defaults_of_level_8(kept)
+        if was_below_8:
+            expect_level_8(admin, kept)
     if "since6" in kept:
         check_level_6(old_node, admin, kept)
     if "since7" in kept:
         check_level_7(old_node, admin, kept)
 
 
-def expect_defaults_of_level_8(kept):
-    """The raise turns `reassignWhenAway` on, and fills every empty list of handover commands."""
+def expect_level_8(admin, kept):
+    """The raise turns `reassignWhenAway` on, fills every empty list of handover commands, and
+    updates the sessions whose customers wait."""
+    for name in kept["made6"]["projects"] if "made6" in kept else ():
+        for customer in kept["since6"][name]["customers"].values():
+            if admin.get(f"/api/v1/sessions/{customer['id']}")["unansweredSince"]:
+                del customer["updatedAt"]
     for name in kept["made4"]:
         program = kept["since4"][name]["settings"]["botProgram"]
         program["handoverCommands"] = program["handoverCommands"] or ["/agent"]

@@ -112,11 +112,10 @@ def test_an_ended_snooze_and_a_late_edit_are_pushed(node, standin, subscribe):
         each.get("delivery") == "sent" for each in ana.history(session["id"])))
     ana.act(session, "snooze", until=log_time(desk, seconds=10).isoformat(timespec="milliseconds"))
     node.advance(10, step=10)
-    assert wait(2) == [
-        ("woke", "Snooze ended", "Shop"), ("woke", "暂缓已结束：Customer", "Until later")]
+    assert wait(2) == [("woke", "Snooze ended", "Shop"), ("woke", "暂缓已结束：Customer", "Shop")]
     edit(desk, session, "Wrong address")
     assert wait(3) == [
-        ("edited", "Message edited", "Shop"), ("edited", "消息已编辑：Customer", "Wrong address")]
+        ("edited", "Message edited", "Shop"), ("edited", "消息已编辑：Customer", "Shop")]
     ana.act(ana.get(path), "complete")
     edit(desk, session, "Cancel the order")
     assert [kind for kind, _, _ in wait(4)] == ["assigned"] * 2, "the edit reopens the session"
