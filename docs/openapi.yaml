@@ -12867,6 +12867,7 @@ components:
           minimum: 0
           description: The number of the agent's open sessions that are visible to the caller and not snoozed.
         snoozedSessions: {type: integer, minimum: 0, description: The same for snoozed sessions.}
+        load: {type: integer, minimum: 0, description: How many of `openSessions` count towards `openLimit`.}
         openLimit:
           type: integer
           minimum: 0

@@ -298,6 +298,11 @@ extension RoutingState {
     /// The agent who gets the sessions of a customer, given their latest.
     func dedicatedAgent(of session: Session) -> AgentID? { session.profile.dedicatedAgent }
 
+    /// Only a customer's latest session knows their dedicated agent, so `earlier` stands for it.
+    func dedicatedAgent(of session: Session, ifSuperseded earlier: AgentID?) -> AgentID? {
+        session.hasProfile ? session.profile.dedicatedAgent : earlier
+    }
+
     func dedicatedAgent(of session: Session, at time: LogTime) -> AgentID? {
         session.profile.dedicatedAgent(at: time)
     }

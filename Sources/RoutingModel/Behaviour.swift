@@ -90,8 +90,6 @@ extension Behaviour {
     @inlinable public static var automaticMessageLimit: Self { Self(.third) }
     /// Stored idempotency keys are limited for each account instead of in total.
     @inlinable public static var idempotencyShares: Self { Self(.third) }
-    /// A message keeps its chat topic, origin and quote, and its original time if it is late.
-    @inlinable public static var messageContext: Self { Self(.third) }
     /// The audit log shows business hours as days and times, and cuts no character in half.
     @inlinable public static var readableAuditValues: Self { Self(.third) }
     /// The leader registers a changed webhook, and the old secret is valid until Telegram has the

@@ -11,6 +11,7 @@ struct PromiseWatch {
     /// The time in which an agent was there, in milliseconds.
     private var clock: Int64 = 0
     private var wasStaffed = false
+    private var epoch: UInt64 = 0
     private var time = LogTime(milliseconds: 0)
     /// The reading at which each waiting customer wrote, woke or was last moved.
     private var waiting: [SessionID: Int64] = [:]
@@ -22,11 +23,12 @@ struct PromiseWatch {
         let standard = ProjectSettings.standard(
             name: project.settings.name, botUsername: project.settings.botUsername)
         guard project.settings == standard else { return 0 }
-        if wasStaffed { clock += now.milliseconds - time.milliseconds }
+        // Nobody could answer while the cluster had no leader.
+        if wasStaffed, state.epoch == epoch { clock += now.milliseconds - time.milliseconds }
         let present = project.members.map(\.agent).filter {
             state.presence(of: $0, in: project.id, at: now) == .receiving
         }
-        (time, wasStaffed) = (now, !present.isEmpty)
+        (time, epoch, wasStaffed) = (now, state.epoch, !present.isEmpty)
         var listed = 0
         for new in items {
             let id = new.session

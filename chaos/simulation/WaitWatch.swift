@@ -67,6 +67,9 @@ struct WaitWatch {
         var offlineSince: Int64?
         /// The earliest reading from which the agent may have done nothing.
         var inactiveSince: Int64
+        /// The end of idleness, when the agent may have been back for a moment within one entry.
+        var lastIdle: Int64?
+        var isIdle = false
     }
 
     private var state = ReplicatedState()
@@ -172,6 +175,8 @@ struct WaitWatch {
                 state.routing.level >= .eighth ? activity.lastSure(of: agent) : clock
             var absence = absences[agent] ?? Absence(since: clock, inactiveSince: inactiveSince)
             absence.offlineSince = presence == .offline ? absence.offlineSince ?? clock : nil
+            if absence.isIdle, presence != .idle { absence.lastIdle = clock }
+            absence.isIdle = presence == .idle
             absences[agent] = absence
         }
         if !isStaffed { staffedSince = clock }
@@ -269,7 +274,10 @@ struct WaitWatch {
                 else {
                     throw Violation("session \(id) moves although a person chose its absent agent")
                 }
-                try checkTime(of: id, tenure, reason, before[agent] ?? absences[agent], settings)
+                // An idle agent can return in the entry whose timers have found them idle.
+                let idle = Absence(since: clock, inactiveSince: activity.lastSure(of: agent))
+                let absence = before[agent] ?? absences[agent] ?? (reason == .idle ? idle : nil)
+                try checkTime(of: id, tenure, reason, absence, settings)
             }
             if reason.cause == .unanswered { wait.moves += 1 }
             guard
@@ -318,8 +326,8 @@ struct WaitWatch {
             guard let absence, reason == .gone || tenure.warnedAt != nil else {
                 throw Violation("session \(id) is taken from an agent who is present or not warned")
             }
-            // A warning for idleness goes on counting when the agent leaves.
-            start = max(start, tenure.warnedAt == nil ? absence.since : absence.inactiveSince)
+            // The time of an idle agent goes on counting when they leave.
+            start = max(start, absence.inactiveSince)
             if reason != .gone, !tenure.beganOffline { start = max(start, tenure.waitStart ?? 0) }
             limits = settings.filter { reason == .gone || $0.reassignWhenAway }
                 .compactMap(\.timers.goneMilliseconds)
@@ -369,7 +377,7 @@ struct WaitWatch {
             return isIdle ? "they have done nothing, and still count as present" : nil
         }
         let left = settings.reassignWhenAway ? nil : absence.offlineSince
-        let waited = clock - max(start, left ?? absence.since)
+        let waited = clock - max(start, left ?? absence.lastIdle ?? absence.since)
         let session = { [state] in state.routing.session(id)! }
         if tenure.isOnHold || (absence.offlineSince == nil && !settings.reassignWhenAway) {
             return waited >= limit && !session().isAlerted ? "no manager is alerted" : nil

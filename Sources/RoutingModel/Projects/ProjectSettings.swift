@@ -170,9 +170,16 @@ public struct ProjectSettings: Hashable, Sendable {
     public static func standard(name: Text, botUsername: Text) -> ProjectSettings {
         var settings = ProjectSettings(name: name, botUsername: botUsername)
         settings.timers.firstReplyMilliseconds = 300_000
-        settings.reassignWhenAway = true
-        settings.botProgram = .standard
+        settings.adoptProtectiveDefaults()
         return settings
+    }
+
+    /// Turns on the defaults that the raise to level 8 also gives to existing projects.
+    package mutating func adoptProtectiveDefaults() {
+        reassignWhenAway = true
+        if botProgram.handoverCommands.isEmpty {
+            botProgram.handoverCommands = BotProgramSettings.standard.handoverCommands
+        }
     }
 }
 

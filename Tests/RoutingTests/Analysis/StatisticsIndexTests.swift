@@ -10,6 +10,8 @@ import Testing
     @Test(.tags(.slow), arguments: seeds(1...8))
     func `Random work and faults leave the aggregates equal to a scan`(seed: UInt64) throws {
         let random = try RandomWorld(seed: seed)
+        // A scan cannot see the totals that retention keeps, which `KeptTotalsTests` covers.
+        random.faults.seldom = 0
         var dice = Dice(seed: seed)
         let files = try IndexedWorld(changeLimit: seed > 6 ? 3 : 1000)
         var moments: [Int64] = []

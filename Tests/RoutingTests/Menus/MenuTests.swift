@@ -319,16 +319,6 @@ import Wire
                 whatIf.rehearse(entry)
                 return Tape.decisions(in: whatIf.rehearsal!.applied.rows, by: entry.index)
             }
-            if Tape.difference(rehearsed, made) != nil {  //DEBUG
-                let i = Int(zip(rehearsed, made).first { $0 != $1 }!.1.index)  //DEBUG
-                for k in i - 32..<i {
-                    print(
-                        "DBG", seed, k + 1, random.log[k].0.milliseconds,
-                        String(
-                            "\(random.log[k].1)".split(separator: "RoutingModel.").joined().prefix(
-                                330)))
-                }  //DEBUG
-            }  //DEBUG
             #expect(Tape.difference(rehearsed, made) == nil, "rehearsal, seed \(seed)")
         }
         #expect(causes.isSuperset(of: [.menu, .freeText, .timeout, .invalidAnswer, .undelivered]))

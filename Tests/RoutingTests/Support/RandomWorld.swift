@@ -81,7 +81,7 @@ final class RandomWorld: WorkloadHost {
         }
     }
 
-    /// Lets the first project serve Business accounts and groups, and waits for their first clients.
+    /// Lets the first project serve Business accounts and groups, and waits for some clients.
     func serveConnectedChats() throws {
         faults.chats = 400
         var members = world.state.project(projects[0])!.members.filter { $0.agent != agents[0] }

@@ -87,7 +87,12 @@ struct Recording: Sendable {
                 paces[chat]!.note(entry.time)
             }
         }
-        if let (chat, why) = lost { notes[entry.index] = .unreachable(chat, why) }
+        // A refusal marks nobody who has written since the message was sent.
+        if let (chat, why) = lost,
+            state.latest[chat].flatMap({ state.sessions[$0] })?.unreachable == why
+        {
+            notes[entry.index] = .unreachable(chat, why)
+        }
         // A condition that did not hold is not judged again.
         switch entry.command {
         case .ifUnchanged where !outcome.isDone, .bar where !outcome.isDone:

@@ -38,9 +38,7 @@ extension RoutingState {
         guard level.has(.dedicatedThroughout) else { return }
         var agent: AgentID?
         if session.state == .completed, !session.isBotOnly, !session.isErased {
-            agent =
-                session.hasProfile
-                ? dedicatedAgent(of: session) : records.covered[session.id]?.agent
+            agent = dedicatedAgent(of: session, ifSuperseded: records.covered[session.id]?.agent)
         }
         if agent == session.lastOwner { agent = nil }
         setCover(agent.map { Membership(agent: $0, project: session.project) }, of: session.id)

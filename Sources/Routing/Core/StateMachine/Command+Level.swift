@@ -50,12 +50,7 @@ extension RoutingState {
 
     /// Gives a project the defaults that protect waiting customers, and starts the new timers.
     private mutating func migrateToEighth(_ slot: Int) {
-        let before = rooms[slot].project.settings
-        rooms[slot].project.settings.reassignWhenAway = true
-        if before.botProgram.handoverCommands.isEmpty {
-            rooms[slot].project.settings.botProgram.handoverCommands =
-                BotProgramSettings.standard.handoverCommands
-        }
+        rooms[slot].project.settings.adoptProtectiveDefaults()
         changed(slot)
         for member in rooms[slot].team.members {
             // The time in which the customers have waited so far says nothing about their agents.
