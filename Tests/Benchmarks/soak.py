@@ -76,7 +76,7 @@ class Team:
         agent.post(f"{path}/reply", {"text": f"It ships today as parcel {secrets.token_hex(6)}."})
         agent.post(f"{path}/notes", {"text": "Asked the warehouse."})
         agent.post(f"{path}/tags", {"add": ["vip"]})
-        agent.post(f"{path}/complete", {"version": session["version"]})
+        agent.act(session, "complete")
 
 
 @contextlib.contextmanager

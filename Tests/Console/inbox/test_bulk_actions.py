@@ -98,8 +98,7 @@ def test_a_snooze_after_the_selection_is_not_ended(inbox):
     for hours, verb in enumerate(["Complete", "Transfer"], 1):
         session, shown = inbox.session_of(user), row.locator(".tags").text_content()
         until = f"{datetime.now(UTC) + timedelta(hours=hours):%FT%TZ}"
-        inbox.admin.post(f"/api/v1/sessions/{session['id']}/snooze",
-                         {"version": session["version"], "until": until})
+        inbox.admin.act(session, "snooze", until=until)
         expect(row.locator(".tags")).not_to_have_text(shown)
         bar(page).get_by_role("button", name=verb).click()
         page.get_by_role("dialog").get_by_role("button", name=verb).click()

@@ -50,8 +50,7 @@ def test_a_snoozed_session_is_listed_apart_until_it_wakes(office):
     page.get_by_role("link", name="Mine").click()
     wait_connected(page)
     soon = (datetime.now(UTC) + timedelta(seconds=15)).isoformat(timespec="milliseconds")
-    office.admin.post(f"/api/v1/sessions/{session['id']}/snooze",
-                      {"version": session["version"], "until": soon})
+    office.admin.act(session, "snooze", until=soon)
     office.cluster.advance(15)
     expect(page.locator(".toast")).to_contain_text("Snooze ended: Marta Kowalska")
     expect(page.locator(".session", has_text="Marta")).to_contain_text("Snooze ended; not opened")

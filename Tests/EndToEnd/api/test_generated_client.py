@@ -167,7 +167,8 @@ def test_the_customer_context_has_earlier_sessions(client, models, desk):
     desk.admin.put(f"/api/v1/projects/{desk.id}", {"reopenSeconds": 0})
     user = new_user()
     first = answered_session(client, models, desk, user)
-    client.call("complete", first.id, body=models.Versioned(version=first.version))
+    seen = desk.admin.seen_field(first.id)
+    client.call("complete", first.id, body=models.VersionedAndSeen(version=first.version, **seen))
     second = answered_session(client, models, desk, user)
     [earlier] = client.call("customerContext", second.id).earlier
     assert (earlier.id, earlier.last_message.text) == (first.id, "Welcome")

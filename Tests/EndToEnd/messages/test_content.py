@@ -202,7 +202,7 @@ def test_a_reaction_is_shown_and_reopens_nothing(desk):
     number = post(desk, user, text="Thanks")
     path = f"/api/v1/sessions/{desk.session_of(user)['id']}"
     desk.browser("Ana").post(f"{path}/reply", {"text": "Welcome"})
-    desk.browser("Ana").post(f"{path}/complete", {"version": desk.session_of(user)["version"]})
+    desk.browser("Ana").act(desk.session_of(user), "complete")
     for reactions in [[{"type": "emoji", "emoji": "👍"}], []]:
         post(desk, user, "message_reaction", message_id=number, new_reaction=reactions)
     assert [(item["text"], item["of"]) for item in items(desk, user, "reaction")] == [

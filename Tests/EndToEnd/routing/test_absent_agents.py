@@ -5,10 +5,10 @@ from command import admin_json
 from desk import Desk, new_user
 from driver.waiting import wait_until
 from node_control import follower, lose_leader, restart
-from office import FIRST_REPLY, GONE, HOUR, MINUTE, Office
 from push_service import SETTINGS, PushService
 from sales_team import SELLER, agent_of
 from test_phones import ALLOWED, take_phone
+from waiting_office import FIRST_REPLY, GONE, HOUR, MINUTE, Office
 
 
 @pytest.fixture

@@ -5,8 +5,8 @@ from command import admin_json
 from desk import new_user
 from driver.waiting import wait_until
 from hurrying import log_time
-from office import DAY, GONE, HOUR, MINUTE, Office
 from sales_team import agent_of
+from waiting_office import DAY, GONE, HOUR, MINUTE, Office
 
 
 @pytest.fixture

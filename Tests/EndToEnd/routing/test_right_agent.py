@@ -3,8 +3,8 @@
 import pytest
 from driver.waiting import wait_until
 from fixture_level_4 import evicted_sessions
-from office import DAY, FIRST_REPLY, HOUR, MINUTE, Office
 from sales_team import UNLIMITED, act, agent_of, attempt, members, queue
+from waiting_office import DAY, FIRST_REPLY, HOUR, MINUTE, Office
 
 
 @pytest.fixture

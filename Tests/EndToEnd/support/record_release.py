@@ -64,7 +64,7 @@ def serve_customer(desk: Desk, node: int, acknowledged: list[str]) -> None:
         agent.post(f"{path}/{verb}", {"text": f"{verb} for {user}"})
         acknowledged.append(f"{verb} for {user}")
     verb, body = [("complete", {}), ("transfer", {"to": "any"}), ("give-back", {})][user % 3]
-    agent.post(f"{path}/{verb}", {"version": agent.get(path)["version"], **body})
+    agent.act(agent.get(path), verb, **body)
 
 
 def work(desk: Desk) -> dict[str, Any]:
