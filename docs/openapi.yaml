@@ -10171,12 +10171,13 @@ components:
           type: boolean
           description: >-
             Whether the customer waited too long for an agent and the session could not move, or, in a project without a
-            reply target, has waited an hour while agents were present. A reply, a claim or a transfer clears the alert.
+            reply target, has waited an hour while agents were present. A reply clears the alert. Before that hour is
+            over, so does a claim or a transfer.
         awaitsFirstAnswer:
           type: boolean
           description: >-
-            Present and true while no person has answered in the session, or every answer failed or was deleted. Such a
-            session cannot be snoozed.
+            Present and true while no person has answered since the customer opened or reopened the session, or every
+            answer failed or was deleted. Such a session cannot be snoozed.
         pool:
           $ref: '#/components/schemas/MaybeNamed'
           description: The pool to which the session is restricted, or null.
@@ -10221,7 +10222,8 @@ components:
           type: boolean
           description: >-
             Present and true until its agent opens a session that they got on their phone, or a reminder. A session is
-            a reminder after its snooze ended by its time, by a manager, or because the session left its agent.
+            a reminder after its snooze ended by its time, by a manager, or because the session left its agent. So is an
+            answered session that was transferred to an absent colleague.
         openDueAt:
           type: string
           format: date-time

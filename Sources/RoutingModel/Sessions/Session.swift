@@ -230,7 +230,7 @@ public struct Session: Hashable, Sendable {
     package var awaitsColleague = false
     /// How long the customer has waited for their agent (level 7).
     package var timer = ReassignmentTimer()
-    /// Whether the customer has ever written after an answer in this session (level 8).
+    /// Whether the customer has written after an answer since they opened or reopened it (level 8).
     package var wasAnswered = false
     /// The storage of `lead` (level 7).
     var leadBox = Lead.Box.none
@@ -269,7 +269,6 @@ public struct Session: Hashable, Sendable {
     /// A person has taken care of it: what was counted begins anew.
     package mutating func forgetNeglect(byHand: Bool) {
         moves = 0
-        if isAlerted { timer.waitStart = nil }
         isAlerted = false
         isByHand = byHand
     }
@@ -283,8 +282,10 @@ public struct Session: Hashable, Sendable {
     /// It is completed, or returns to the bot.
     package mutating func leaveAgents() {
         let isReplyOwed = timer.awaitsFirstReply && !isAnswered
+        let wait = (timer.waitStart, timer.isLongWait)
         (suggestion, awaitsColleague, timer) = (nil, false, ReassignmentTimer())
         timer.awaitsFirstReply = isReplyOwed
+        if !isAnswered { (timer.waitStart, timer.isLongWait) = wait }
         guard hasLead else { return }
         if poolTransferTime != nil { pool = nil }
         (lead.transferPool, lead.transferredAt) = (nil, nil)

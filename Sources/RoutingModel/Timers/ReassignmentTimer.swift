@@ -28,9 +28,12 @@ package struct ReassignmentTimer: Hashable, Sendable {
     package var isOutOfMoves = false
     /// Whether a timer put the session into the queue, from which no absent agent may get it.
     package var needsPresentAgent = false
-    /// When the customer began to wait for anybody; nil unless they wait. This and the following
-    /// fields exist from level 8 on.
+    /// When the latest wait for anybody began. It outlasts an answer, a completion and a change of
+    /// agent, because those can be taken back. During a snooze it is relative to the snooze's
+    /// start. This and the following fields exist from level 8 on.
     package var waitStart: Int64?
+    /// Whether that wait has been so long that managers see it whenever it goes on.
+    package var isLongWait = false
     /// Whether a snooze has ended, and the session's agent has not opened it since.
     package var isReminder = false
     /// Whether the answer is so old that the session counts towards no `openLimit`.
@@ -51,9 +54,12 @@ package struct ReassignmentTimer: Hashable, Sendable {
     package mutating func endWait() {
         let opening = openStart
         stop()
-        (openStart, waitStart, isQuiet) = (opening, nil, false)
+        (openStart, isQuiet) = (opening, false)
         if !$missedBy.isEmpty { missedBy = [] }
     }
+
+    /// Whatever the customer waits for next is a new wait.
+    package mutating func forgetWait() { (waitStart, isLongWait) = (nil, false) }
 
     /// An agent's time has run out.
     package mutating func noteMiss(by agent: AgentID) {
@@ -87,6 +93,7 @@ extension ReassignmentTimer: Coded {
         static let waitStart = Flags(rawValue: 512)
         static let reminder = Flags(rawValue: 1024)
         static let quiet = Flags(rawValue: 2048)
+        static let longWait = Flags(rawValue: 4096)
     }
 
     private var flags: Flags {
@@ -103,6 +110,7 @@ extension ReassignmentTimer: Coded {
         if waitStart != nil { flags.insert(.waitStart) }
         if isReminder { flags.insert(.reminder) }
         if isQuiet { flags.insert(.quiet) }
+        if isLongWait { flags.insert(.longWait) }
         return flags
     }
 
@@ -130,6 +138,7 @@ extension ReassignmentTimer: Coded {
         if found.contains(.pausedStart) { pausedStart = try LogTime(from: &reader) }
         if found.contains(.waitStart) { waitStart = start &+ (try reader.zigzag()) }
         (isReminder, isQuiet) = (found.contains(.reminder), found.contains(.quiet))
+        isLongWait = found.contains(.longWait)
         awaitsFirstReply = found.contains(.awaitsFirstReply)
         isOnHold = found.contains(.onHold)
         isOutOfMoves = found.contains(.outOfMoves)
@@ -141,6 +150,17 @@ extension ReassignmentTimer: Coded {
 extension Session {
     /// Whether it needs a person even if it is answered.
     package var awaitsPerson: Bool { awaitsColleague || timer.isReminder }
+
+    /// It is about to need a person. If it needs nobody now, that begins a wait.
+    package mutating func willAwaitPerson() {
+        if isAnswered, !awaitsPerson { timer.forgetWait() }
+    }
+
+    /// It waits for a person until its agent has opened it.
+    package mutating func becomeReminder() {
+        willAwaitPerson()
+        timer.isReminder = true
+    }
 
     /// Whether its customer waits for the team, and the team could answer them.
     package var waitsForTeam: Bool {

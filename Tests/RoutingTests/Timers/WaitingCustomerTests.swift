@@ -45,6 +45,12 @@ import Wire
             .snoozing(.snooze(id, by: ana, version: world.version(id), until: until)))
     }
 
+    private mutating func deliver(_ result: DeliveryResult) {
+        let reply = world.due()[0]
+        world.done(.startSending([reply], epoch: world.state.epoch))
+        world.done(.finishSending(reply, epoch: world.state.epoch, result))
+    }
+
     private func presence(_ agent: AgentID) -> Presence {
         world.state.presence(of: agent, in: project, at: world.time)
     }
@@ -109,6 +115,41 @@ import Wire
         #expect(isListed(id) && world.owner(id) == ana)
     }
 
+    enum Trick: CaseIterable { case failedReply, reopening, snoozing, claimingBack }
+
+    @Test(arguments: Trick.allCases)
+    mutating func `Nothing but an answer that stands restarts the hour`(trick: Trick) {
+        world.done(.setAway(ben, true))
+        busy = [ana]
+        let id = answered()
+        deliver(.sent(messageID: 6))
+        world.write(project, user: 1)
+        for minutes in [50, 10] {
+            #expect(!isListed(id))
+            pass(minutes: minutes)
+            play(trick, in: id)
+        }
+        #expect(isListed(id) && world.owner(id) == ana)
+        #expect(world.history(id).count { $0.what == .alerted(noReplyFrom: ana) } == 1)
+    }
+
+    private mutating func play(_ trick: Trick, in id: SessionID) {
+        switch trick {
+        case .failedReply:
+            world.done(.reply(id, by: ana, text: "."))
+            deliver(.failed(reason: "400", unreachable: nil))
+        case .reopening:
+            world.done(.complete(id, by: ana, version: world.version(id)))
+            world.done(.reopen(id, by: ana, version: world.version(id)))
+        case .snoozing:
+            #expect(snooze(id, minutes: 5).isDone)
+            world.done(.snoozing(.wake(id, by: ana, version: world.version(id))))
+        case .claimingBack:
+            world.done(.giveBack(id, by: ana, version: world.version(id)))
+            world.done(.claim(id, by: ana, version: world.version(id)))
+        }
+    }
+
     @Test mutating func `In the queue, only the time in which agents are present counts`() {
         world.change(project) { $0.claimOnly = true }
         let id = world.write(project, user: 1)
@@ -169,6 +210,21 @@ import Wire
         world.done(.reply(id, by: ana, text: "I will call you"))
         world.write(project, user: 1, "Thanks")
         #expect(snooze(id, minutes: 60).isDone)
+        world.done(.complete(id, by: ana, version: world.version(id)))
+        world.write(project, user: 1, "I want to buy another")
+        #expect(snooze(id, minutes: 60) == .refused(.notAnswered))
+    }
+
+    @Test mutating func `An answered session for an absent colleague lasts until it is opened`() {
+        world.change(project) { $0.timers.completeMilliseconds = 600_000 }
+        let id = answered()
+        world.hide(ben)
+        open = [ana]
+        world.done(
+            .transfer(id, by: ana, to: ben, version: world.version(id), remark: "", confirmed: true)
+        )
+        pass(minutes: 20)
+        #expect(world.owner(id) == ben && isListed(id))
     }
 
     @Test mutating func `A reminder waits for its agent, and lasts until it is opened`() {
@@ -220,9 +276,8 @@ import Wire
         let id = covered()
         #expect(!world.state.canSee(ana, id))
         world.done(.complete(id, by: ben, version: world.version(id)))
-        let (version, reply) = (world.version(id), world.due()[0])
-        world.done(.startSending([reply], epoch: world.state.epoch))
-        world.done(.finishSending(reply, epoch: world.state.epoch, .sent(messageID: 6)))
+        let version = world.version(id)
+        deliver(.sent(messageID: 6))
         world.done(.eviction(.evict([id])))
         pass(minutes: 1)
         #expect(world.state.canSee(ana, id))

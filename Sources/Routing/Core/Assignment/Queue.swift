@@ -12,6 +12,7 @@ extension RoutingState {
     ) -> Decision {
         let isFresh = cause == .new || cause == .reopen || cause == .handover
         if isFresh {
+            session.timer.forgetWait()
             willRoute(&session)
             noteOwnAgents(of: &session, lastOwner: lastOwner, in: slot)
         } else {
@@ -139,7 +140,7 @@ extension RoutingState {
         if session.isAnswered { wake(session, in: roomSlots[session.project]!) }
         if session.isSnoozed {
             cancelSnooze(&session)
-            session.timer.isReminder = level.has(.reminders)
+            if level.has(.reminders) { session.becomeReminder() }
         }
         if unopenedCount > 0 { forgetOpening(of: session.id, by: session.owner!) }
         desks[desk].remove(session.id, of: session.project)

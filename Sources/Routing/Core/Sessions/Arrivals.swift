@@ -141,8 +141,7 @@ extension RoutingState {
             unlistCompleted(session, in: slot)
             didReachAgents(chat)
             session.place = now.time
-            if session.isAnswered { session.wasAnswered = level.has(.answerFirst) }
-            session.isAnswered = false
+            (session.isAnswered, session.wasAnswered) = (false, false)
             session.forgetNeglect(byHand: false)
             willReopen(session)
             let decision = arrive(
@@ -327,7 +326,10 @@ extension RoutingState {
             }
             session.language = message.language
         }
-        if session.isOutOfReach { restartTimer(of: &session) }
+        if session.isOutOfReach {
+            restartTimer(of: &session)
+            session.timer.forgetWait()
+        }
         session.unreachable = nil
         let slot = roomSlots[session.project]!
         resumeReply(&session, in: slot)

@@ -137,6 +137,7 @@ extension RoutingState {
         let slot = roomSlots[session.project]!
         release(&session)
         session.forgetNeglect(byHand: false)
+        session.willAwaitPerson()
         session.awaitsColleague = level.has(.unassignedAwaitColleague)
         exclude(agent, from: &session)
         let decision = arrive(&session, cause: .giveBack, in: slot)

@@ -35,6 +35,12 @@ extension RoutingState {
             {
                 session.leavePool()
             }
+            // An absent colleague would not see an answered session before it completes itself.
+            if level.has(.reminders), session.isAnswered,
+                rooms[slot].timers.attendance(of: decision.chosen!).absentSince != nil
+            {
+                session.becomeReminder()
+            }
             carryOut(choice, &session, in: slot, by: agent)
             record(
                 .transferred(from: from, to: decision.chosen!, by: agent, remark: remark),
@@ -72,6 +78,7 @@ extension RoutingState {
             detach(&session, by: agent, in: slot)
         }
         session.forgetNeglect(byHand: false)
+        session.willAwaitPerson()
         session.awaitsColleague = true
         (session.pool, session.prefer, session.routingTag) = (pool, MemberRule(), nil)
         (session.lead.transferPool, session.lead.transferredAt) = (pool, now.time)

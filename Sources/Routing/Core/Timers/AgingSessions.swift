@@ -79,16 +79,24 @@ extension Session {
 extension RoutingState {
     /// Whether `age` would change nothing.
     func isAgeCurrent(of session: borrowing Session) -> Bool {
-        !level.has(.agingSessions)
-            || (session.waitsForTeam == (session.timer.waitStart != nil)
-                && session.timer.isQuiet == isQuiet(session))
+        guard level.has(.agingSessions) else { return true }
+        guard session.waitsForTeam else {
+            return session.timer.isQuiet == isQuiet(session)
+                && (session.state != .bot || session.timer.waitStart == nil)
+        }
+        return session.timer.waitStart != nil && !session.timer.isQuiet
+            && (session.isAlerted || !session.timer.isLongWait)
     }
 
     /// Notes in a session that is about to be stored since when it waits, and whether it is quiet.
     func age(_ session: inout Session, in slot: Int) {
         guard level.has(.agingSessions) else { return }
-        session.timer.waitStart =
-            session.waitsForTeam ? session.timer.waitStart ?? timerReading(in: slot) : nil
+        if session.waitsForTeam {
+            session.timer.waitStart = session.timer.waitStart ?? timerReading(in: slot)
+            if session.timer.isLongWait { session.isAlerted = true }
+        } else if session.state == .bot {
+            session.timer.forgetWait()
+        }
         session.timer.isQuiet = isQuiet(session)
     }
 
@@ -115,6 +123,7 @@ extension RoutingState {
         let entry = nextAged(in: roomSlots[project]!)!.entry
         var session = sessions[entry.session]!
         if entry.kind == .unanswered || entry.kind == .awaitingPerson, entry.start != .min {
+            session.timer.isLongWait = true
             alertManagers(of: &session, waitingFor: session.owner ?? .automatic)
         }
         store(session)

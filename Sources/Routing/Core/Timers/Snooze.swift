@@ -60,6 +60,7 @@ extension RoutingState {
         if !session.isSnoozed {
             let desk = deskSlots[session.owner!]!
             pauseReply(&session)
+            session.timer.waitStart? -= timerReading(in: roomSlots[session.project]!)
             forgetUntold(&session)
             wake(session, in: roomSlots[session.project]!)
             desks[desk].setSnoozed(true, id, of: session.project)
@@ -127,6 +128,7 @@ extension RoutingState {
         desks[deskSlots[session.owner!]!].setSnoozed(false, session.id, of: session.project)
         expiries.set(.snooze(session.id), nil)
         session.snooze = nil
+        session.timer.waitStart? += timerReading(in: roomSlots[session.project]!)
         // The time spent snoozed counts neither towards auto-completion nor as a wait in the queue.
         session.restsFrom = now.time
         if session.isAnswered { session.place = now.time }
@@ -139,7 +141,7 @@ extension RoutingState {
         // A customer's message or edit has a notification of its own.
         if waker != .agent(owner), waker != .customer {
             notify(owner, of: .woke, in: session)
-            session.timer.isReminder = level.has(.reminders) && waker != .lostAnswer
+            if level.has(.reminders), waker != .lostAnswer { session.becomeReminder() }
         }
         rest(session, in: slot)
         resumeReply(&session, in: slot)

@@ -106,6 +106,7 @@ extension RoutingState {
         session.targetTimer = nil
         if session.isAnswered {
             session.timer.awaitsFirstReply = false
+            session.timer.forgetWait()
             session.wasAnswered = level.has(.answerFirst)
         }
         restartTimer(of: &session)
