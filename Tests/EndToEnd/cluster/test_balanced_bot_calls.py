@@ -1,5 +1,5 @@
 """The shipped proxy configurations neither log nor repeat a bot program's calls, and log no
-sign-in code.
+sign-in code and no customer's data.
 
 Scripted servers take the nodes' places, because a node cannot be made to fail in each way.
 """
@@ -126,7 +126,7 @@ def test_calls_are_neither_logged_nor_repeated(new_cluster, kind):
 
         # Other requests are still logged and, except by Caddy, repeated.
         assert (len(call("GET", "/api/v1/me?busy")[1]) > 1) == (kind != "caddy")
-        wait_until("the request is logged", lambda: "/api/v1/me?busy" in balancer.log.read_text())
+        wait_until("the request is logged", lambda: "/api/v1/me" in balancer.log.read_text())
     assert TOKEN.partition(":")[2] not in balancer.log.read_text()
 
 
@@ -234,6 +234,31 @@ def test_no_secret_is_logged(new_cluster, kind):
             assert call("GET", path)[0] in (502, 503)
     for secret in (CODE, SECRET, TOKEN.partition(":")[2]):
         assert secret not in balancer.log.read_text()
+
+
+@pytest.mark.parametrize("kind", KINDS)
+def test_no_customer_data_is_logged(new_cluster, kind):
+    balancer, phone = KINDS[kind](new_cluster(nodes=3, start=False)), "4915123456789"
+    headers = {"Roundhouse-Query": f"text={phone}",
+               "Referer": f"{balancer.url}/api/v1/search?text={phone}"}
+    requests = [
+        ("GET", f"/api/v1/search?text={phone}"), ("GET", f"/api/v1/search?text={phone}&drop"),
+        ("POST", f"/api/v1/sessions/7/files?caption={phone}"),
+        ("POST", f"/api/v1/projects/1/customers/import?optOutValues={phone}"),
+        ("GET", f"/api/v1/projects/1/customers/{phone}/summary?zone=UTC"),
+        ("GET", f"/api/v1/projects/1/colleagues/{phone}")]
+    with scripted_nodes(balancer) as (servers, call):
+        for method, target in requests:
+            # nginx logs a warning for a body that it buffers in a file.
+            assert call(method, target, bytes(100_000) if method == "POST" else None, headers)[1]
+        for server in servers:
+            stop(server)
+        for method, target in requests:
+            assert call(method, target, None, headers)[0] in (502, 503)
+        for path in ("/search", "/sessions/7/files", "/projects/1/customers/import",
+                     "/projects/1/colleagues/"):
+            wait_until("it is logged", lambda p=path: f"/api/v1{p}" in balancer.log.read_text())
+    assert phone not in balancer.log.read_text()
 
 
 def test_caddy_uses_unready_nodes_only_if_none_is_ready(new_cluster):
