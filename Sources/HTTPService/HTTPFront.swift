@@ -161,11 +161,15 @@ package struct Exchange {
     /// The client's address as text: the peer's, or what a trusted proxy says.
     package var clientAddress: Text {
         guard session.isPeerTrusted else { return session.peerAddress }
+        return clientAddress(behind: session.front.trustedProxies)
+    }
+    /// The same if these proxies are trusted instead of the listener's.
+    package func clientAddress(behind proxies: [IPRange]) -> Text {
+        let peer = session.connection.remoteAddress
+        guard proxies.covers(peer) else { return session.peerAddress }
         let lines = request.headers.all("X-Forwarded-For")
         guard !lines.isEmpty else { return session.peerAddress }
-        let client = ForwardedFor.client(
-            lines, peer: session.connection.remoteAddress, trusted: session.front.trustedProxies)
-        return Text(client.ip)
+        return Text(ForwardedFor.client(lines, peer: peer, trusted: proxies).ip)
     }
     /// Whether so many large answers wait for slow readers that a further one must be refused.
     package var isFrontFull: Bool {

@@ -4,6 +4,9 @@ import http.client
 import json
 
 import pytest
+from clicks import BROWSER
+from desk import Desk
+from driver.api import request
 from driver.waiting import wait_until
 
 PROXY = "127.0.0.1"
@@ -69,3 +72,25 @@ def test_the_address_is_what_the_nearest_trusted_proxy_saw(behind, number, lines
 
 def test_nobody_is_believed_who_is_no_trusted_proxy(open_node):
     assert address_seen(open_node, ["6.6.6.6"], "nobody") == PROXY
+
+
+@pytest.mark.parametrize("changes, addresses", [
+    ({}, ["203.0.113.1", "203.0.113.2"]),
+    ({"trustedProxies": ["203.0.113.2"]}, ["198.51.100.6", "203.0.113.1"]),
+    ({"clickProxies": [OTHER_PROXY]}, [PROXY, PROXY]),
+])
+def test_a_proxy_on_this_machine_is_believed_for_clicks(new_cluster, standin, changes, addresses):
+    cluster = new_cluster(nodes=1, telegram=standin.url, changes=changes)
+    desk = Desk(cluster, standin, ["Ana"])
+    desk.add_link()
+    [link] = desk.admin.get("/api/v1/links")["items"]
+    for number in (1, 2):
+        headers = {**BROWSER, "X-Forwarded-For": f"198.51.100.6, 203.0.113.{number}"}
+        assert request(cluster[1].url, "GET", f"/{link['code']}", headers).status == 302
+
+    def stored():
+        clicks = desk.admin.get(f"/api/v1/links/{link['id']}/clicks")["items"]
+        return len(clicks) == 2 and sorted(each["address"] for each in clicks)
+
+    assert wait_until("the clicks are stored", stored) == addresses
+    assert address_seen(cluster[1], ["203.0.113.1"], "nobody") == PROXY

@@ -77,6 +77,8 @@ final class ClickHandler {
     private let loop: EventLoop
     private let intake: ClickIntake
     private let linkURL: String
+    /// The proxies whose `X-Forwarded-For` names the visitor.
+    private let proxies: [IPRange]
     private var budget: ClickBudget
     private var flags = ClickFlags()
     /// `Keyring.signers` for start tokens.
@@ -92,6 +94,7 @@ final class ClickHandler {
         self.node = node
         (nodeID, loop, intake) = (services.configuration.node, services.loop, services.clicks)
         linkURL = services.configuration.telegram.linkURL
+        proxies = services.configuration.trustedProxies + services.configuration.clickProxies
         budget = ClickBudget(bytesPerDay: services.configuration.limits.clickDetailKiBPerDay << 10)
     }
 
@@ -209,7 +212,7 @@ final class ClickHandler {
         }
         let repaired = ForwardedQuery.repaired(query ?? [], names: link.parameterNames)
         let isPrivate = request.header("Sec-GPC") == "1"
-        let address = exchange.clientAddress
+        let address = exchange.clientAddress(behind: proxies)
         let userAgent = kept("User-Agent")
         var click = Click(
             key: intake.nextKey(), link: link.id, at: now, node: nodeID.rawValue,
