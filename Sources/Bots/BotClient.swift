@@ -128,11 +128,11 @@ final class BotClient {
             completion(result)
             self?.dispatch()
         }
-        sendMeasured(call)
+        sendMeasured(call, token: token)
     }
 
     /// Reports the call to `onCall`, unless its caller withdraws it.
-    private func sendMeasured(_ call: Call) {
+    private func sendMeasured(_ call: Call, token: Text) {
         let (method, completion, started) = (call.method, call.completion, EventLoop.clock())
         let isRelayed = call.isRelayed
         var (isWanted, writtenAt) = (true, started)
@@ -143,6 +143,11 @@ final class BotClient {
         let open = BotActivity.Call(activity)
         service.send(call.request, begin: begin, onBody: call.onBody) { [onCall] result in
             var result = result
+            // An error can quote the request, and its description is stored and shown.
+            if case .success(var response) = result, response.status >= 400 {
+                response.body = BotToken.hidingSecret(of: token, in: Text(response.body)).utf8
+                result = .success(response)
+            }
             if !isRelayed, case .success(let response) = result, response.status == 429,
                 response.botAnswer.hidesServerError(
                     after: .nanoseconds(EventLoop.clock() - writtenAt))
@@ -177,7 +182,8 @@ final class BotClient {
         completion: @escaping Completion
     ) {
         let request = formRequest(upload.target(token: token), form, boundary: boundary)
-        sendMeasured(Call(method: upload.name, request: request, completion: completion))
+        let call = Call(method: upload.name, request: request, completion: completion)
+        sendMeasured(call, token: token)
     }
 
     private func formRequest(_ target: [UInt8], _ form: [UInt8], boundary: Text) -> HTTPRequest {

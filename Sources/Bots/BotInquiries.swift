@@ -75,12 +75,15 @@ package final class BotInquiries {
             self?.inquiries[project]?.timer?.reschedule(after: Limits.patience)
             // The Bot API answers `getMe` from memory, even when it has lost the data centre.
             self?.client.probeDataCentre(token: token) { failure in
-                self?.took(project) { $0.bot = failure.map { .silent(Self.shown($0)) } ?? answer }
+                self?.took(project) {
+                    $0.bot = failure.map { .silent(Self.shown($0, token)) } ?? answer
+                }
             }
         }
         client.call(.getWebhookInfo, token: token) { [weak self] response in
             let result = BotInquiries.read(response, WebhookInfo.init)
-            let answer = self?.note(result.map { Self.webhook($0, needed: needed) }, of: project)
+            let webhook = result.map { Self.webhook($0, needed: needed, token: token) }
+            let answer = self?.note(webhook, of: project)
             self?.took(project) { $0.webhook = answer }
         }
     }
@@ -142,21 +145,23 @@ package final class BotInquiries {
         }
     }
 
-    private static func webhook(_ info: WebhookInfo, needed: [Text]) -> CheckupEvidence.Webhook {
+    private static func webhook(
+        _ info: WebhookInfo, needed: [Text], token: Text
+    ) -> CheckupEvidence.Webhook {
         let error = info.lastErrorDate.map { seconds in
             CheckupEvidence.Webhook.LastError(
                 at: LogTime(telegram: seconds),
-                reason: shown(info.lastErrorMessage ?? "no reason given"))
+                reason: shown(info.lastErrorMessage ?? "no reason given", token))
         }
         var webhook = CheckupEvidence.Webhook(
-            url: shown(info.url), pending: info.pendingUpdates, lastError: error)
+            url: shown(info.url, token), pending: info.pendingUpdates, lastError: error)
         webhook.missingUpdates = info.missingUpdates(of: needed)
         return webhook
     }
 
     /// Words from outside without a token, cut to a length.
-    private static func shown(_ words: Text) -> Text {
-        BotToken.redacted(words).shortened(toBytes: Limits.reasonBytes)
+    private static func shown(_ words: Text, _ token: Text) -> Text {
+        BotToken.redacted(words, knowing: token).shortened(toBytes: Limits.reasonBytes)
     }
 }
 

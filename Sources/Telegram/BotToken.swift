@@ -1,6 +1,6 @@
 import Wire
 
-/// Bot tokens: their form, and how they are kept out of logs.
+/// The form of bot tokens.
 public enum BotToken {
     /// Whether this has the form of a token, `<number>:<secret>`, 80 bytes at most.
     public static func isValid(_ token: Text) -> Bool { botID(of: token) != nil }
@@ -43,56 +43,5 @@ public enum BotToken {
             let id = Int64(String(decoding: number, as: UTF8.self)), id > 0, id < 1 << 54
         else { return nil }
         return id
-    }
-
-    /// The text with the secret of every token in it replaced by `***`.
-    ///
-    /// A token is recognised by its form, and whatever stands after `/bot` in a path is taken for
-    /// one.
-    public static func redacted(_ text: Text) -> Text {
-        let bytes = text.utf8
-        var out: [UInt8] = []
-        out.reserveCapacity(bytes.count)
-        var index = 0
-        while index < bytes.count {
-            if let end = pathToken(in: bytes, at: index) {
-                out += Array("/bot***".utf8)
-                index = end
-            } else if let (colon, end) = token(in: bytes, at: index) {
-                out += bytes[index...colon]
-                out += Array("***".utf8)
-                index = end
-            } else {
-                out.append(bytes[index])
-                index += 1
-            }
-        }
-        return Text(out)
-    }
-
-    /// The end of `/bot<token>` when it starts here and something of a token follows.
-    private static func pathToken(in bytes: [UInt8], at index: Int) -> Int? {
-        let prefix = Array("/bot".utf8)
-        guard bytes[index...].starts(with: prefix) else { return nil }
-        let start = index + prefix.count
-        var end = start
-        while end < bytes.count, bytes[end].isURLSafe || bytes[end] == UInt8(ascii: ":") {
-            end += 1
-        }
-        guard bytes[start..<end].contains(UInt8(ascii: ":")) else { return nil }
-        return end
-    }
-
-    /// The colon and the end of a token that starts here, at the first of its digits.
-    private static func token(in bytes: [UInt8], at index: Int) -> (colon: Int, end: Int)? {
-        guard bytes[index].isDigit, index == 0 || !bytes[index - 1].isDigit else { return nil }
-        var colon = index
-        while colon < bytes.count, bytes[colon].isDigit { colon += 1 }
-        guard colon - index >= 3, colon < bytes.count, bytes[colon] == UInt8(ascii: ":") else {
-            return nil
-        }
-        var end = colon + 1
-        while end < bytes.count, bytes[end].isURLSafe { end += 1 }
-        return end - colon > 8 ? (colon, end) : nil
     }
 }

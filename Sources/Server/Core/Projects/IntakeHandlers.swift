@@ -106,8 +106,8 @@ struct IntakeHandlers: Handlers {
             return call.respond(failure.problem())
         }
         let respond = { (outcome: String) in
-            let note = "The previous webhook, \(BotToken.redacted(previous.url)), \(outcome)."
-            call.respond(failure.problem(note: note))
+            let url = withoutToken(previous.url.string, of: project.id)
+            call.respond(failure.problem(note: "The previous webhook, \(url), \(outcome)."))
         }
         webhooks.askWebhookInfo(project) { result in
             if case .success(let info) = result, info.url == previous.url {
@@ -151,10 +151,8 @@ struct IntakeHandlers: Handlers {
     }
 
     /// Programs often put the bot token in their URL, whole or only its second part.
-    func withoutToken(_ url: String, of id: ProjectID) -> String {
-        let token = secrets.botToken(of: state.project(id))
-        guard let secret = token?.string.split(separator: ":").last else { return url }
-        return url.replacing(secret, with: "***")
+    func withoutToken(_ text: String, of id: ProjectID) -> String {
+        BotToken.redacted(Text(text), knowing: secrets.botToken(of: state.project(id))).string
     }
 
     /// What Telegram says of the webhook now, and who pointed it there.
@@ -175,6 +173,7 @@ struct IntakeHandlers: Handlers {
                     info, owners: frontDoor.view.owners(of: info.url, project: project.id),
                     needed: state.neededUpdateKinds(of: project.id))
                 view.url = shownWebhook(info.url, of: project.id, to: call.caller)
+                view.lastError = view.lastError.map { withoutToken($0, of: project.id) }
             }
             call.respond(view)
         }

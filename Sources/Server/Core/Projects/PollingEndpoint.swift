@@ -1,7 +1,6 @@
 import APIModels
 import Bots
 import Routing
-import Telegram
 import Wire
 
 /// `POST /api/v1/projects/{id}/polling`: switches a project to long polling.
@@ -21,7 +20,10 @@ extension IntakeHandlers {
             switch frontDoor.owner(of: info.url, project: project.id) {
             case .nobody, .cluster: break
             case .unknown, .otherProgram:
-                guard isConfirmed else { return call.respond(Self.foreignWebhook(info.url)) }
+                guard isConfirmed else {
+                    let url = withoutToken(info.url.string, of: project.id)
+                    return call.respond(Self.foreignWebhook(url))
+                }
             }
             setIntake(.polling, of: project.id, call) {
                 if info.url.isEmpty { return call.respond(Done(removed: nil)) }
@@ -50,11 +52,11 @@ extension IntakeHandlers {
         call.submit(.updateProject(id, by: call.caller.agent, settings)) { _ in done() }
     }
 
-    private static func foreignWebhook(_ url: Text) -> Problem {
+    private static func foreignWebhook(_ url: String) -> Problem {
         Problem(
             409, "foreign_webhook", "The bot has another webhook",
-            detail: "Telegram delivers this bot's updates to \(BotToken.redacted(url)), which is "
-                + "not a known URL of this cluster. Nothing was changed.",
+            detail: "Telegram delivers this bot's updates to \(url), which is not a known URL of "
+                + "this cluster. Nothing was changed.",
             hint: "To remove that webhook and cut off the program behind it, repeat the request "
                 + "with \"confirm\": true (--confirm on the command line).")
     }

@@ -14,15 +14,16 @@ struct ProgramStatusHandlers: Handlers {
         let id = try call.managedProject().id
         guard let status = state.programStatus(of: id, at: logTime) else { throw .notFound }
         let webhook = state.program(of: id).webhook
-        let whole = webhook.flatMap { ProgramAddress($0, secrets) }
-            .map { intake.withoutToken($0.urlWithoutCredentials, of: id) }
+        let whole = webhook.flatMap { ProgramAddress($0, secrets) }?.urlWithoutCredentials
+        let url = call.caller.seesURLSecrets ? whole : webhook?.origin.string
         call.respond(
             API.ProgramView(
                 index: "\(appliedIndex)", enabled: status.isEnabled, connected: status.isConnected,
                 unreachable: status.isUnreachable, mode: status.mode.rawValue,
                 lastSeenAt: status.lastSeenAt?.text,
-                webhookUrl: call.caller.seesURLSecrets ? whole : webhook?.origin.string,
-                lastError: status.lastError?.string, lastErrorAt: status.lastErrorAt?.text,
+                webhookUrl: url.map { intake.withoutToken($0, of: id) },
+                lastError: status.lastError.map { intake.withoutToken($0.string, of: id) },
+                lastErrorAt: status.lastErrorAt?.text,
                 backlog: .init(
                     updates: status.updates, failing: status.failing, bytes: status.bytes,
                     oldestAt: status.oldestAt?.text,
