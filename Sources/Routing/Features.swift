@@ -176,10 +176,10 @@ extension RoutingState {
         return takeComment(message, update.verdict, in: slot)
     }
 
-    /// A message begins with `/stop`. Nil if a program gets the command instead.
+    /// A message begins with `/stop`. Below level 8, nil if a program gets the command instead.
     mutating func didRequestStop(_ update: InboundUpdate) -> StopReceipt? {
         guard let chat = update.chat, let request = update.stop,
-            !hasProgram(chat.project) || isWithPerson(chat)
+            level.has(.stopWithProgram) || !hasProgram(chat.project) || isWithPerson(chat)
                 || isBarred(chat.user, of: chat.project) || update.verdict?.action == .block
         else { return nil }
         return unsubscribe(chat, on: request)

@@ -392,6 +392,8 @@ extension Behaviour {
     @inlinable public static var dedicatedThroughout: Self { Self(.eighth) }
     /// An edit in a completed session reopens it.
     @inlinable public static var editsReopen: Self { Self(.eighth) }
+    /// An opt-out from broadcasts outlives the customer's erasure, as a keyed hash.
+    @inlinable public static var erasedOptOuts: Self { Self(.eighth) }
     /// An agent who does nothing while a customer waits is absent.
     @inlinable public static var idleAgents: Self { Self(.eighth) }
     /// A transfer out of a pool ends its restriction, and one into a pool ignores the scope.
@@ -400,4 +402,6 @@ extension Behaviour {
     @inlinable public static var protectiveDefaults: Self { Self(.eighth) }
     /// A session that wakes waits for a person until its agent has opened it.
     @inlinable public static var reminders: Self { Self(.eighth) }
+    /// `/stop` also unsubscribes a customer whose chat a bot program has.
+    @inlinable public static var stopWithProgram: Self { Self(.eighth) }
 }

@@ -221,7 +221,9 @@ struct RequestWatch {
         case .message(let message):
             guard update.payment == nil, !isDiscarded(update, of: message.user) else { return }
             let chat = Chat(project: update.project, user: message.user)
-            if update.stop != nil, !hasProgram, state.routing.unsubscriber(of: chat) != .customer {
+            if update.stop != nil, !hasProgram || state.routing.level.has(.stopWithProgram),
+                state.routing.unsubscriber(of: chat) != .customer
+            {
                 throw Violation("customer \(chat.user) sent /stop, and is not unsubscribed")
             }
             // A bare /stop has to be read only by a person who has the chat.

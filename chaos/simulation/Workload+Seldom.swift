@@ -205,6 +205,12 @@ extension Workload {
         guard id != nil, cluster.chance.happens(permille: 300) else {
             return try write(project, as: user)
         }
+        if view.state.level.has(.erasedOptOuts) {
+            // Every other erasure finds an opt-out, and the next one follows its undoing.
+            let chat = Chat(project: project, user: user)
+            let isUnsubscribed = view.state.isSubscribed(chat)
+            try submit(.subscription(.set(chat, by: agents[0], isUnsubscribed: isUnsubscribed)))
+        }
         try submit(.erasure(.eraseCustomer(user, of: project, by: agents[0])))
     }
 

@@ -150,13 +150,14 @@ extension API.CustomerData {
     /// What a scan found; nil: nothing.
     package init?(index: String, _ scan: CustomerScan, in state: RoutingState) {
         let queued = state.program(of: scan.project).backlog.updates(of: scan.user)
-        unsubscribedBy = state.unsubscribedCustomers(of: scan.project)[scan.user]?.word
+        let unsubscribed = state.unsubscribedCustomers(of: scan.project)
+        unsubscribedBy = unsubscribed[scan.user]?.word
         isUnsubscribed = unsubscribedBy == nil ? nil : true
         let chat = Chat(project: scan.project, user: scan.user)
         let parked = state.updatesParked(of: chat)
         guard
-            !scan.sessions.isEmpty || !queued.isEmpty || !parked.isEmpty || isUnsubscribed == true
-                || scan.isContinued || state.hasChatData(of: chat),
+            !scan.sessions.isEmpty || !queued.isEmpty || !parked.isEmpty
+                || unsubscribed.lists(scan.user) || scan.isContinued || state.hasChatData(of: chat),
             let project = state.project(scan.project)
         else { return nil }
         self.index = index

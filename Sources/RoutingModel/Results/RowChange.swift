@@ -177,6 +177,10 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case broadcastProgress = 189
     /// Pages of the customers who unsubscribed from broadcasts: (project, first customer).
     case unsubscribed = 190
+    /// Pages of the hashes of unsubscribed customers who were erased: (project, first hash).
+    case erasedOptOuts = 191
+    /// The keys of those hashes: (project).
+    case optOutKeys = 192
     /// A project's translation service, key and budget: (project).
     case translationSettings = 195
     /// The characters that a project has had translated on its latest day: (project).

@@ -759,3 +759,11 @@ def test_a_failover_loses_no_update_and_hands_nobody_over(nodes, standin):
         assert texts(program.poll()) == ["a", "b"]
         hurry_until(posted, "the webhook has both", lambda: webhook.accepted() == ["a", "b"])
     nodes.start()
+
+
+def test_stop_unsubscribes_and_reaches_the_program(nodes, standin):
+    shop, user = Shop(nodes, standin), new_user()
+    shop.write(user, "/stop")
+    subscription = shop.admin.get(f"{shop.url}/customers/{user}/subscription", fresh=1)
+    assert subscription["unsubscribedBy"] == "customer"
+    wait_until("the program gets it", lambda: texts(shop.program.call("getUpdates")) == ["/stop"])

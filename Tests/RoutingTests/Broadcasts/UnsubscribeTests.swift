@@ -114,8 +114,19 @@ extension Mailing {
         }
     }
 
-    @Test func `A program gets the command unless a person has the chat`() {
+    @Test func `The command unsubscribes and still joins a program's conversation`() throws {
         var m = Mailing()
+        m.world.change(m.project) { $0.botProgram.enabled = true }
+        m.write("/stop", 1)
+        #expect(m.unsubscriber(1) == .customer && m.confirmations(1) == 1)
+        #expect(m.session(1).state == .bot)
+        m.press(m.button("Subscribe again", 1), 1)
+        #expect(m.unsubscriber(1) == nil)
+        try m.checkRestart()
+    }
+
+    @Test func `At level 7, only a program gets the command unless a person has the chat`() {
+        var m = Mailing(at: .seventh)
         m.write("Hello", 3)
         m.world.change(m.project) { $0.botProgram.enabled = true }
         m.write("/stop", 1)

@@ -130,7 +130,7 @@ import Wire
         case .customer: count == 1
         case .click: try! Click(value: value).encodedAlone().count == count
         // Any bytes are a chunk, and a page of pairs is loaded without being decoded.
-        case .fileChunk, .unsubscribed, .broadcastRecipients: true
+        case .fileChunk, .unsubscribed, .erasedOptOuts, .broadcastRecipients: true
         case .outbox:
             state.outbox(OutboxID(key.major))!.olderLengths.contains(count)
         default: false

@@ -4,14 +4,19 @@ import Wire
 ///
 /// Uses: Moderation, Profiles, Programs.
 struct BroadcastFeature: Feature {
+    /// The pages that this entry has changed, by their project and first key.
+    typealias ChangedPages = [ProjectID: [Int64: [UInt8]?]]
+
     var all: [BroadcastID: Broadcast] = [:]
     /// The size of `all` by project, only for the projects that have any.
     var counts: [ProjectID: Int] = [:]
     /// Pairs of an unsubscribed customer and a broadcast or an `Unsubscriber`, for the projects
     /// that have some.
     var unsubscribed: [ProjectID: PackedPairs] = [:]
-    /// The pages of `unsubscribed` that this entry has changed, by their first key.
-    var changedPages: [ProjectID: [Int64: [UInt8]?]] = [:]
+    var changedPages: ChangedPages = [:]
+    /// For the projects that have ever erased an unsubscribed customer.
+    var erased: [ProjectID: ErasedOptOuts] = [:]
+    var changedErasedPages: ChangedPages = [:]
     /// Erasure and retention restore a session first, which takes its results out of this.
     var evicted = EvictedResults()
     /// Pairs of a recipient and the bits of their lists, for the broadcasts that have some.
@@ -48,6 +53,18 @@ struct BroadcastFeature: Feature {
             try state.features.broadcasts.unsubscribed[ProjectID(row.major), default: PackedPairs()]
                 .load(firstKey: row.minor, bytes: row.value)
         },
+        // These two hold what an erasure leaves, so no erasure or export reaches them.
+        .erasedOptOuts: .loaded(.majorAndMinor, journal: .omit, customerData: false) {
+            state, row throws(WireError) in
+            try state.features.broadcasts.erased[ProjectID(row.major), default: ErasedOptOuts()]
+                .hashes.load(firstKey: row.minor, bytes: row.value)
+        },
+        .optOutKeys: .loaded(.major, journal: .omit, customerData: false) {
+            state, row throws(WireError) in
+            let keys = try [SipHash](alone: row.value)
+            state.features.broadcasts.erased[ProjectID(row.major), default: ErasedOptOuts()].keys =
+                keys
+        },
         .evictedResults: .loaded(.majorAndMinor, journal: .omit, customerData: true) {
             state, row throws(WireError) in try state.features.broadcasts.evicted.load(row)
         },
@@ -59,10 +76,10 @@ struct BroadcastFeature: Feature {
     ]
 
     static func hasData(of chat: Chat, in state: RoutingState) -> Bool {
-        state.isUnsubscribed(chat.user, of: chat.project)
+        state.unsubscribedCustomers(of: chat.project).lists(chat.user)
     }
     static func erase(_ chat: Chat, latest: Session?, in state: inout RoutingState) {
-        state.forgetUnsubscribed(chat)
+        state.eraseUnsubscribed(chat)
         state.unlistRecipient(chat)
     }
     static func erase(_ session: inout Session, in state: inout RoutingState) {}

@@ -27,11 +27,16 @@ public enum Unsubscriber: Hashable, Sendable {
         }
     }
 
-    fileprivate func replaces(_ other: Unsubscriber?) -> Bool {
+    func replaces(_ other: Unsubscriber?) -> Bool {
         other != self && (other == nil || other == .staff || self == .customer)
     }
 
-    fileprivate init(stored: Int64) {
+    /// The choice that is harder to undo.
+    static func firmer(_ one: Unsubscriber?, _ other: Unsubscriber?) -> Unsubscriber? {
+        other?.replaces(one) == true ? other : one
+    }
+
+    init(stored: Int64) {
         self = stored >= 0 ? .customer : stored == Self.staff.stored ? .staff : .import
     }
 }
@@ -39,21 +44,31 @@ public enum Unsubscriber: Hashable, Sendable {
 /// The unsubscribed customers of a project at one moment. It shares its storage with the state.
 public struct UnsubscribedCustomers: Sendable {
     fileprivate let pairs: PackedPairs?
+    let erased: ErasedOptOuts?
 
-    /// Nil if the customer is subscribed.
+    /// Nil if the customer is subscribed. It also knows those who unsubscribed and were erased.
     public subscript(user: TelegramID) -> Unsubscriber? {
-        pairs?.values(of: user.rawValue).first.map(Unsubscriber.init(stored:))
+        let listed = pairs?.values(of: user.rawValue).first.map(Unsubscriber.init(stored:))
+        return Unsubscriber.firmer(listed, erased?[user])
     }
 
-    /// The number of customers.
+    /// Whether it has the customer's Telegram ID, and not only a hash of it.
+    public func lists(_ user: TelegramID) -> Bool {
+        pairs?.values(of: user.rawValue).isEmpty == false
+    }
+
+    /// Whether it has the hash of an erased customer.
+    package var hasErased: Bool { erased?.hashes.isEmpty == false }
+
+    /// The number of listed customers.
     public var count: Int { pairs?.count ?? 0 }
 
-    /// The first customers after a Telegram ID, in ascending order.
+    /// The first listed customers after a Telegram ID, in ascending order.
     public func ascending(after user: Int64, limit: Int) -> [TelegramID] {
         (pairs?.ascending(after: user, limit: limit) ?? []).map { TelegramID($0) }
     }
 
-    /// The customers whom another set lacks, or has by a choice that is easier to undo.
+    /// The listed customers whom another set lacks, or has by a choice that is easier to undo.
     package func additions(to other: Self) -> [(user: TelegramID, by: Unsubscriber)] {
         var found: [(user: TelegramID, by: Unsubscriber)] = []
         pairs?.forEach { pair in
@@ -61,6 +76,11 @@ public struct UnsubscribedCustomers: Sendable {
             if by.replaces(other[user]) { found.append((user, by)) }
         }
         return found
+    }
+
+    /// The same for the erased customers, of whom only the number is known.
+    package func erasedCount(missingIn other: Self) -> Int {
+        erased?.additions(to: other.erased).count ?? 0
     }
 }
 
@@ -79,7 +99,9 @@ extension RoutingState {
 
     /// A copy for reading on another thread.
     public func unsubscribedCustomers(of project: ProjectID) -> UnsubscribedCustomers {
-        UnsubscribedCustomers(pairs: features.broadcasts.unsubscribed[project])
+        UnsubscribedCustomers(
+            pairs: features.broadcasts.unsubscribed[project],
+            erased: features.broadcasts.erased[project])
     }
 
     /// Whether a customer is subscribed to broadcasts. Only a private chat can be.
@@ -118,11 +140,11 @@ extension RoutingState {
         return true
     }
 
-    /// Takes a customer out of the set without changing any report, as an erasure does. Returns the
-    /// broadcast from which the customer had unsubscribed.
-    @discardableResult mutating func forgetUnsubscribed(_ chat: Chat) -> BroadcastID? {
+    /// Takes a customer out of the set without changing any report. Returns the broadcast from
+    /// which the customer had unsubscribed.
+    mutating func forgetUnsubscribed(_ chat: Chat) -> BroadcastID? {
         let sources = features.broadcasts.unsubscribed[chat.project]?.values(of: chat.user.rawValue)
-        guard let source = sources?.first else { return nil }
+        let source = sources?.first ?? 0
         setUnsubscribed(chat, to: nil)
         return source > 0 ? BroadcastID(source) : nil
     }
@@ -133,11 +155,13 @@ extension RoutingState {
         for key in keys {
             features.broadcasts.changedPages[project, default: [:]][key] = .some(nil)
         }
+        removeErasedOptOuts(of: project)
         if !level.has(.unsubscribing) { writeUnsubscribedRows() }
     }
 
     /// Stores a broadcast's ID or an `Unsubscriber.stored` for a customer; nil subscribes them.
     mutating func setUnsubscribed(_ chat: Chat, to value: Int64?) {
+        forgetErasedOptOut(of: chat)
         let (project, user) = (chat.project, chat.user.rawValue)
         var pairs = features.broadcasts.unsubscribed.removeValue(forKey: project) ?? PackedPairs()
         var changed = features.broadcasts.changedPages.removeValue(forKey: project) ?? [:]
@@ -151,12 +175,21 @@ extension RoutingState {
     /// Writes each changed page once. From level 5 an entry can change many customers of a page, so
     /// this happens at its end.
     mutating func writeUnsubscribedRows() {
-        guard !features.broadcasts.changedPages.isEmpty else { return }
-        for (project, pages) in features.broadcasts.changedPages.sorted(by: { $0.key < $1.key }) {
+        if !features.broadcasts.changedPages.isEmpty {
+            writePages(features.broadcasts.changedPages, to: .unsubscribed)
+            features.broadcasts.changedPages = [:]
+        }
+        if !features.broadcasts.changedErasedPages.isEmpty {
+            writePages(features.broadcasts.changedErasedPages, to: .erasedOptOuts)
+            features.broadcasts.changedErasedPages = [:]
+        }
+    }
+
+    private mutating func writePages(_ changed: BroadcastFeature.ChangedPages, to table: RowTable) {
+        for (project, pages) in changed.sorted(by: { $0.key < $1.key }) {
             for key in pages.keys.sorted() {
-                draft.applied.write(.unsubscribed, project.rawValue, key, as: pages[key]!)
+                draft.applied.write(table, project.rawValue, key, as: pages[key]!)
             }
         }
-        features.broadcasts.changedPages = [:]
     }
 }

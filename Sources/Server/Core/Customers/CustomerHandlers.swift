@@ -54,7 +54,7 @@ struct CustomerHandlers: Handlers {
         state.latestSession(project: project, user: user) != nil
             || state.hasProgramUpdates(of: Chat(project: project, user: user))
             || !state.updatesParked(of: Chat(project: project, user: user)).isEmpty
-            || state.isUnsubscribed(user, of: project)
+            || state.unsubscribedCustomers(of: project).lists(user)
             || state.hasChatData(of: Chat(project: project, user: user))
     }
 

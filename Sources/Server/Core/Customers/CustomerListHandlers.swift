@@ -121,8 +121,8 @@ struct CustomerListHandlers: Handlers {
         if let refusal = node.refusalOfChanges { throw refusal }
         try call.hold(quotas.scans)
         let listed = CustomerQuery(
-            CustomerSelection(CustomerFilter(), isUnsubscribed: true), of: project, in: state,
-            at: logTime)
+            listedIn: state.unsubscribedCustomers(of: project), of: project,
+            state.customerSchema(of: project), at: logTime)
         call.readReport { store throws(StorageError) -> Int64 in
             let count = try export.query.count(in: store)
             guard let unsubscribed = export.unsubscribed?.count, unsubscribed > 0 else {
@@ -152,9 +152,8 @@ struct CustomerListHandlers: Handlers {
         } completion: { page throws(Problem) in
             guard let page else { throw .reportsBuilding }
             // A customer may have been erased since the download began.
-            let found = page.filter {
-                $0.session.rawValue != 0 || state.isUnsubscribed($0.user, of: export.project)
-            }
+            let unsubscribed = state.unsubscribedCustomers(of: export.project)
+            let found = page.filter { $0.session.rawValue != 0 || unsubscribed.lists($0.user) }
             let links = Dictionary(
                 uniqueKeysWithValues: Set(found.compactMap(\.link)).map {
                     ($0, state.named($0).name)

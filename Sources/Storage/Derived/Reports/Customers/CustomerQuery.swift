@@ -52,6 +52,15 @@ public struct CustomerQuery: Sendable {
         isWanted = { (unsubscribed[$0] != nil) == wanted }
     }
 
+    /// The customers whom a set has by their Telegram ID.
+    public init(
+        listedIn unsubscribed: UnsubscribedCustomers, of project: ProjectID,
+        _ schema: CustomerSchema, at now: LogTime
+    ) {
+        self.init(of: project, schema, at: now)
+        isWanted = { unsubscribed.lists($0) }
+    }
+
     /// The number of customers.
     public func count(in store: ReportStore) throws(StorageError) -> Int64 {
         // This index visits the table's pages roughly in order.
