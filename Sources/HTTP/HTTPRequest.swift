@@ -55,9 +55,19 @@ public struct HTTPRequest: Sendable, Equatable {
         let authority = target.withUnsafeBytes { HTTPTarget.authority(of: $0) }
         return authority.map { Text(Array(target[$0])) } ?? header("Host")
     }
-    /// What follows the "?", not decoded; nil if there is none.
+    /// The header with more parameters of an API request's query. Proxies log URLs, so this is the
+    /// place for a customer's text.
+    public static let queryHeader = "Roundhouse-Query"
+    private static let apiPrefix = Array("/api/v1/".utf8)
+    /// What follows the "?", and then `queryHeader`, not decoded; nil if there is neither.
     public var query: [UInt8]? {
-        pathRange.upperBound < target.count ? Array(target[(pathRange.upperBound + 1)...]) : nil
+        let start = pathRange.upperBound + 1
+        let own = start <= target.count ? Array(target[start...]) : nil
+        guard hasPathPrefix(Self.apiPrefix), let more = headers.first(Self.queryHeader) else {
+            return own
+        }
+        guard let own, !own.isEmpty else { return more }
+        return own + [UInt8(ascii: "&")] + more
     }
     /// The segments of the path, each decoded after the split. "/a/b%2Fc" has "a" and "b/c".
     public var pathSegments: [Text] {

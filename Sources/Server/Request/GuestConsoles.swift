@@ -16,7 +16,7 @@ extension APIContext {
     private static let guestPaths = ["/api/", "/assets/"]
     private static let guestRequestHeaders =
         "Authorization, Content-Type, Idempotency-Key, If-Match, If-Range, Range, "
-        + Agreed.atLeastHeader
+        + "\(Agreed.atLeastHeader), \(HTTPRequest.queryHeader)"
     private static let preflightSeconds = 600
 
     /// The ticket that a request presents as its credential, whether valid or not.

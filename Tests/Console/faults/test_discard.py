@@ -45,7 +45,8 @@ class Held:
         until(self.page, "the page has made its request", lambda: self.request)
         request = self.request
         headers = {name.title(): request.headers[name]
-                   for name in ("idempotency-key", "content-type")}
+                   for name in ("idempotency-key", "content-type", "roundhouse-query")
+                   if name in request.headers}
         response = api.request(
             self.api.url, request.method, request.url.removeprefix(self.api.url),
             {**headers, "Cookie": self.api.cookie}, self.body or request.post_data_buffer)

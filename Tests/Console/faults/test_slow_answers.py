@@ -106,7 +106,8 @@ def test_of_two_searches_the_second_is_shown(desk, office):
           lambda: office.admin.get("/api/v1/search", text="Goodbye")["items"])
     let_go = hold(desk, re.compile(r"/search\?"))
     for words in ("Hello", "Goodbye"):
-        with desk.expect_request(re.compile(rf"/search\?.*{words}")):
+        with desk.expect_request(lambda request, words=words: (
+                request.headers.get("roundhouse-query") == f"text={words}")):
             desk.get_by_label("Search customers and messages").fill(words)
     let_go()
     expect(desk.locator(".search-results")).to_contain_text("Third One")

@@ -143,7 +143,7 @@ def test_typing_in_another_tab_keeps_an_unconfirmed_reply(desk):
 def test_a_sign_in_that_ends_during_an_upload_keeps_the_caption_for_its_agent(
         desk, office, name, draft):
     def is_upload(url):
-        return "caption=" in url
+        return "/files?" in url
 
     desk.locator(".composer input[type=file]").set_input_files(
         {"name": "label.pdf", "mimeType": "application/pdf", "buffer": b"%PDF"})

@@ -92,17 +92,24 @@ export const managedProjects = () => state.me.projects.filter(({ id }) => manage
 export const activeProjects = () => managedProjects().filter(isInUse);
 
 /** A parameter in the page's address, such as `project` in `#/admin/board?project=2`. */
-export const parameter = (name) => state.route.query.get(name);
+export const parameter = (name) =>
+    state.route.query.get(name) ?? history.state?.[name] ?? null;
 
-/** Stores filters in the page's address, without opening the page again. */
-export function setParameters(values) {
+/**
+ * Stores filters in the page's address, without opening the page again. Private ones survive a
+ * reload too, but stay out of the address and so of the browser's list of visited pages.
+ */
+export function setParameters(values, { isPrivate = false } = {}) {
     const { query } = state.route;
+    const kept = { ...history.state };
     for (const [name, value] of Object.entries(values)) {
-        if (value) query.set(name, value);
+        if (value && !isPrivate) query.set(name, value);
         else query.delete(name);
+        if (value && isPrivate) kept[name] = value;
+        else delete kept[name];
     }
     const search = String(query);
-    history.replaceState(null, '', location.hash.split('?')[0] + (search && `?${search}`));
+    history.replaceState(kept, '', location.hash.split('?')[0] + (search && `?${search}`));
 }
 
 /**

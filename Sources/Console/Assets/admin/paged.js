@@ -2,9 +2,11 @@
 
 import { get } from '../lib/api.js';
 import { h, icon } from '../lib/dom.js';
+import { saveResponse } from '../lib/download.js';
 import { t } from '../lib/i18n.js';
 import { alertOf, loadingNote, trouble } from '../lib/notice.js';
 import { drawEach } from '../lib/placeholder.js';
+import { withPrivateQuery } from '../lib/privatequery.js';
 import { table } from './page.js';
 import { csvAddress } from './zone.js';
 
@@ -54,10 +56,23 @@ export function pagedTable({
         mine.isLoading = false;
     }
 
+    /** A plain link streams to the disk, but it would put a search into the URL. */
+    function offerDownload(address) {
+        const isPlain = withPrivateQuery(address).url === address;
+        download.href = isPlain ? address : location.hash;
+        download.onclick = isPlain ? null : async (event) => {
+            event.preventDefault();
+            if (download.ariaBusy) return;
+            download.ariaBusy = 'true';
+            await saveResponse(address, filename);
+            download.ariaBusy = null;
+        };
+    }
+
     async function reload() {
         const mine = source();
         list = mine;
-        download.href = csvAddress(mine.path, mine.query);
+        offerDownload(csvAddress(mine.path, mine.query));
         more.hidden = true;
         body.replaceChildren(loadingNote());
         try {

@@ -2,6 +2,7 @@
 
 import { has, language, t } from './i18n.js';
 import { credentials, guestAt, nodeURL, noteDate, whenNodeLeft } from './node.js';
+import { withPrivateQuery } from './privatequery.js';
 import { shortened } from './text.js';
 import { obstacleWords, ruleName } from './words.js';
 
@@ -89,11 +90,12 @@ export async function call(method, path, body, {
     timeout = 20_000, etag, key, isText, read, signal,
 } = {}) {
     const [host, control] = [guestAt(), new AbortController()];
+    const { url, headers } = withPrivateQuery(`/api/v1${path}`);
     const options = {
         method,
         credentials: 'same-origin',
         cache: 'no-store',
-        headers: { Accept: 'application/json', ...credentials() },
+        headers: { Accept: 'application/json', ...headers, ...credentials() },
         signal: control.signal,
     };
     // A sign-in waits for nothing.
@@ -112,7 +114,7 @@ export async function call(method, path, body, {
     signal?.addEventListener('abort', () => control.abort());
     try {
         const sentAt = Date.now();
-        response = await fetch(nodeURL(`/api/v1${path}`), options);
+        response = await fetch(nodeURL(url), options);
         noteDate(response, sentAt);
         text = await (read && response.ok ? read(response) : response.text());
     } catch {

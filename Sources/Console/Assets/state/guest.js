@@ -1,11 +1,9 @@
 // What a page needs to stay loaded while it uses another node: that node's consent, and a way to
 // load the URLs that still name the page's own node.
 
-import { Problem } from '../lib/api.js';
-import { saveFile } from '../lib/dom.js';
+import { saveResponse } from '../lib/download.js';
 import { t } from '../lib/i18n.js';
-import { credentials, currentTicket, guestAt, nodeURL } from '../lib/node.js';
-import { alertOf } from '../lib/notice.js';
+import { currentTicket, guestAt } from '../lib/node.js';
 import { startWorker, workers } from './serviceworker.js';
 
 // Times are in milliseconds.
@@ -47,19 +45,10 @@ export function startRelay() {
 }
 
 /** Browsers follow a link without asking the relay, so a guest downloads its target itself. */
-async function download(event) {
+function download(event) {
     const link = guestAt() && event.target.closest?.('a[href^="/api/"]');
     if (!link || event.defaultPrevented) return;
     event.preventDefault();
-    try {
-        const response = await fetch(nodeURL(link.getAttribute('href')), {
-            headers: credentials(),
-        });
-        if (!response.ok) throw new Problem(response.status, await response.json());
-        const blob = await response.blob();
-        saveFile(link.download || 'file', blob.type, blob);
-    } catch (problem) {
-        alertOf(problem instanceof Problem ? problem : new Problem(0, { code: 'unreachable' }));
-    }
+    saveResponse(link.getAttribute('href'), link.download || 'file');
 }
 addEventListener('click', download);

@@ -4,6 +4,7 @@ import { shortenedFileName } from '../lib/text.js';
 import { hasSeen, newKey, Problem, seenIndex, signedOut } from '../lib/api.js';
 import { checkReadable } from '../lib/attachable.js';
 import { credentials, nodeURL, whenNodeLeft } from '../lib/node.js';
+import { withPrivateQuery } from '../lib/privatequery.js';
 import { conclusively } from './outcome.js';
 
 /** An upload fails after this many milliseconds without progress or a response. */
@@ -44,8 +45,11 @@ export async function storeFile(project, file, onProgress) {
 
 function upload(path, body, wanted, onProgress) {
     const request = new XMLHttpRequest();
-    request.open('POST', nodeURL(`/api/v1${path}`));
-    for (const header of Object.entries(credentials())) request.setRequestHeader(...header);
+    const { url, headers } = withPrivateQuery(`/api/v1${path}`);
+    request.open('POST', nodeURL(url));
+    for (const header of Object.entries({ ...headers, ...credentials() })) {
+        request.setRequestHeader(...header);
+    }
     request.setRequestHeader('Accept', 'application/json');
     request.setRequestHeader('Content-Type', body.type || 'application/octet-stream');
     request.setRequestHeader('Idempotency-Key', wanted.key);

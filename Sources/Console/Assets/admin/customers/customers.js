@@ -1,4 +1,4 @@
-// The Customers page. Its address holds the project, the segment, the filter and the search text.
+// The Customers page. Its address holds the project, the segment, and a filter without fields.
 
 import { get } from '../../lib/api.js';
 import { field, select } from '../../lib/dialog.js';
@@ -181,9 +181,13 @@ function showCustomers(project, { actions, controls, content, reopen }) {
         buttons.revert.hidden = !segment() || !isChanged;
         buttons.update.hidden = buttons.revert.hidden && (Boolean(error) || !segment()?.problem);
         for (const each of [buttons.rename, buttons.remove]) each.hidden = !segment() || isChanged;
-        setParameters({ project: id, segment: chooser.value, text, unsubscribed });
+        setParameters({ project: id, segment: chooser.value, unsubscribed });
+        setParameters({ text }, { isPrivate: true });
         // With an error, the address keeps the last filter that had all of its conditions.
-        if (!error) setParameters({ filter: isChanged && JSON.stringify(filter) });
+        if (!error) {
+            setParameters({ filter: isChanged && JSON.stringify(filter) },
+                { isPrivate: filter.fields?.length > 0 });
+        }
         updateBroadcastLink(chosen);
         const wanted = JSON.stringify([error ?? filterStamp(filter), text, unsubscribed]);
         if (wanted === shown) return;
