@@ -142,6 +142,14 @@ def test_the_first_copy_waits_until_a_new_archive_has_its_series(new_cluster, tm
     assert metric(node, "backup_failures_total") == 0
 
 
+@pytest.mark.parametrize(("encoding", "end"), [
+    ("utf-8", "\r\n"), ("utf-8-sig", "\r\n"), ("utf-16", "\r\n"), ("utf-8", "\r")])
+def test_settings_from_another_system_open_the_same_repository(offsite, tmp_path, encoding, end):
+    file = tmp_path / "offsite.env"
+    file.write_bytes(f"{file.read_text()}\n# The end\n".replace("\n", end).encode(encoding))
+    assert offsite("restic", "base", "snapshots", "--json").strip() == "[]"
+
+
 def test_a_lock_delays_another_nodes_copy_and_never_a_fetch(offsite, tmp_path):
     data = tmp_path / "node"
     data.mkdir()
