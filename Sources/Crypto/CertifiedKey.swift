@@ -30,9 +30,9 @@ package final class CertifiedKey {
     }
 
     /// Creates a key. With an `issuer` its certificate serves TLS servers and clients; without one
-    /// it is a self-signed CA.
+    /// it is a self-signed CA. Without `days`, the certificate expires together with its issuer's.
     package init(
-        commonName: String, names: [Certificate.Name], days: Int, issuer: CertifiedKey?
+        commonName: String, names: [Certificate.Name], days: Int?, issuer: CertifiedKey?
     ) throws(Failure) {
         guard let made = X509_new() else { throw Self.failure("X509_new") }
         let certificate = Certificate(owning: made)
@@ -42,10 +42,15 @@ package final class CertifiedKey {
         let serial = BN_bin2bn([1] + SecureRandom.bytes(16), 17, nil)
         defer { BN_free(serial) }
         let signer = issuer ?? self
-        guard X509_set_version(made, Int(X509_VERSION_3)) == 1,
+        let hasExpiry =
+            if let days {
+                X509_time_adj_ex(X509_getm_notAfter(made), Int32(clamping: days), 0, nil) != nil
+            } else {
+                X509_set1_notAfter(made, X509_get0_notAfter(signer.certificate.pointer)) == 1
+            }
+        guard hasExpiry, X509_set_version(made, Int(X509_VERSION_3)) == 1,
             BN_to_ASN1_INTEGER(serial, X509_get_serialNumber(made)) != nil,
             X509_time_adj_ex(X509_getm_notBefore(made), -Self.backdatedDays, 0, nil) != nil,
-            X509_time_adj_ex(X509_getm_notAfter(made), Int32(clamping: days), 0, nil) != nil,
             X509_NAME_add_entry_by_NID(
                 X509_get_subject_name(made), NID_commonName, MBSTRING_UTF8,
                 String(commonName.prefix(Self.maxNameLength)), -1, -1, 0) == 1,

@@ -99,6 +99,11 @@ public final class TLSServerContext: Sendable {
         current.withLock { $0 }.expiry
     }
 
+    /// The certificate's only URI name; nil if it has none or several.
+    public var uri: String? {
+        current.withLock { TLSPeerContext.uri(of: SSL_CTX_get0_certificate($0.pointer)) }
+    }
+
     /// The certificates that clients receive, as PEM. Equal to their `Connection.serverChain`.
     public var chain: [UInt8] {
         current.withLock { reference in

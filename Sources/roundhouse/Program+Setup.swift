@@ -41,9 +41,8 @@ extension Program {
             arguments.flags.union(options.keys).isSubset(of: names)
         }
         let directory = try SetupDirectory(options["directory"])
-        guard let days = Int(typed: options["days"] ?? "\(ClusterAuthority.nodeDays)"),
-            (1...ClusterAuthority.authorityDays).contains(days)
-        else {
+        let days = options["days"].map { Int(typed: $0) ?? 0 }
+        guard (1...ClusterAuthority.authorityDays).contains(days ?? 1) else {
             throw Arguments.Problem(
                 description: "--days must be from 1 to \(ClusterAuthority.authorityDays)")
         }

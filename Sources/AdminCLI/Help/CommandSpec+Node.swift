@@ -22,7 +22,8 @@ extension CommandSpec {
     private static let directory = Option(
         "--directory DIR",
         "The directory with the CA and the node folders (default roundhouse-cluster)")
-    private static let days = Option("--days N", "How long the certificate is valid (default 820)")
+    private static let days = Option(
+        "--days N", "How long the certificate is valid (default 820 for HTTPS, else like the CA)")
     private static let forceNewCluster = Option(
         "--force-new-cluster", "Make the change; without this flag, only show the plan")
 
@@ -92,7 +93,8 @@ extension CommandSpec {
             example: "certificate issue 4 node4.example.com"),
         .init(
             "certificate renew [ID...]", "Renew the certificates of some or all nodes",
-            details: "Copy each new certificate to its node, and reload the node.",
+            details: "Copy the new files to each node, and reload it. The peer certificate lasts "
+                + "as long as the CA.",
             [
                 directory, days,
                 Option("--host HOST", "Replace one node's host names; repeat it for several"),

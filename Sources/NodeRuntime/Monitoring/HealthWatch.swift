@@ -35,13 +35,15 @@ final class HealthWatch: Job, @unchecked Sendable {  // other threads only carry
         check = WriteCheck(node.stores.directory)
     }
 
-    /// When a certificate expires, in Unix seconds, if the operator must act. A public certificate
-    /// of its own is often short-lived and renewed automatically, so it counts once it has expired.
+    /// When a certificate expires, in Unix seconds, if the operator must act. One from another
+    /// CA is often short-lived and renewed automatically, so it counts once it has expired.
     var certificateExpiry: Int64? {
         let own = node.certificates.map(\.expiry).flatMap {
             $0 - seconds <= Limits.certificateWarning ? $0 : nil
         }
-        let listener = node.host.publicTLS?.expiry.flatMap { $0 <= seconds ? $0 : nil }
+        let isOwn = node.host.publicTLS?.uri?.hasPrefix("roundhouse://") == true
+        let warnedFor = isOwn ? Limits.certificateWarning : 0
+        let listener = node.host.publicTLS?.expiry.flatMap { $0 - seconds <= warnedFor ? $0 : nil }
         return [own, listener].compactMap(\.self).min()
     }
 

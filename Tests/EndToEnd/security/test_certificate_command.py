@@ -58,7 +58,8 @@ def test_the_script_continues_with_the_ca_of_the_binary(tmp_path):
     verify(folder, "node2")
     after = listing("--directory", folder)
     assert after[0]["expires"] == before[0]["expires"] and after[1]["hosts"] == before[1]["hosts"]
-    assert [row["name"].split("/", 3)[3] for row in after] == ["authority", "node/1", "node/2"]
+    assert [row["name"].split("/", 3)[3] for row in after] == [
+        "authority", "node/1", "node/2", "node/1"]
 
 
 def test_renewal_keeps_names_and_modes(tmp_path):
@@ -69,12 +70,41 @@ def test_renewal_keeps_names_and_modes(tmp_path):
     roundhouse("certificate", "renew", "--directory", tmp_path)
     after = contents(tmp_path)
     assert {name for name in after if after[name] != before.get(name)} == {
-        f"{name}.{end}" for name in ("node1/node", "node2/node", "node3/node", "ca/node9")
-        for end in ("pem", "key")}
+        f"{name}.{end}" for end in ("pem", "key") for name in (
+            "ca/node9", *(f"node{n}/{kind}" for n in (1, 2, 3) for kind in ("node", "peer")))}
     assert [(row["name"], row["hosts"]) for row in listing("--directory", tmp_path)] == [
         (row["name"], row["hosts"]) for row in names]
     assert stat.S_IMODE((tmp_path / "node1/node.key").stat().st_mode) == 0o440
     verify(tmp_path / "node3", "node", "-verify_ip", "10.0.0.3")
+
+
+def test_a_certificate_that_only_peers_see_lasts_as_long_as_the_ca(tmp_path):
+    roundhouse("init", "--directory", tmp_path, "a")
+    roundhouse("certificate", "issue", 8, "b", "--directory", tmp_path)
+    roundhouse("certificate", "issue", 9, "--directory", tmp_path)
+    authority, *rows = listing("--directory", tmp_path)
+    assert {os.path.relpath(row["file"], tmp_path): row["expires"] == authority["expires"]
+            for row in rows} == {
+        "node1/node.pem": False, "node1/peer.pem": True, "ca/node8.pem": False,
+        "ca/node8-peer.pem": True, "ca/node9.pem": True}
+    assert {row["daysLeft"] for row in rows if row["hosts"]} <= {819, 820}
+    verify(tmp_path / "node1", "peer")
+
+
+def test_renewal_upgrades_the_folders_of_an_earlier_release(tmp_path):
+    roundhouse("init", "--directory", tmp_path, "a")
+    folder = tmp_path / "node1"
+    wanted = (folder / "node.json").read_text()
+    (folder / "node.json").write_text(wanted.replace('"peer.', '"node.'))
+    for name in ("peer.pem", "peer.key"):
+        (folder / name).unlink()
+    (folder / "node.key").chmod(0o440)
+    assert "restart the nodes" in roundhouse("certificate", "renew", "--directory", tmp_path).stdout
+    assert (folder / "node.json").read_text() == wanted
+    assert stat.S_IMODE((folder / "peer.key").stat().st_mode) == 0o440
+    authority, peer, _ = listing("--config", folder / "node.json")
+    assert peer["expires"] == authority["expires"]
+    assert "restart" not in roundhouse("certificate", "renew", "--directory", tmp_path).stdout
 
 
 def test_a_renamed_host_gets_a_certificate_and_new_nodes_join_through_it(tmp_path):
@@ -83,7 +113,7 @@ def test_a_renamed_host_gets_a_certificate_and_new_nodes_join_through_it(tmp_pat
         roundhouse("certificate", "renew", *words, "--directory", tmp_path, code=os.EX_USAGE)
     roundhouse("certificate", "renew", 1, "--host", "New.example", "--host", "10.0.0.9",
                "--directory", tmp_path)
-    assert [row["hosts"] for row in listing("--directory", tmp_path)[1:]] == [
+    assert [row["hosts"] for row in listing("--directory", tmp_path)[1:3]] == [
         ["new.example", "10.0.0.9"], ["b.example"]]
     verify(tmp_path / "node1", "node", "-verify_hostname", "new.example")
     roundhouse("init", "--directory", tmp_path, "--add", 3, "c.example")

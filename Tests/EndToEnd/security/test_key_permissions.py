@@ -18,7 +18,7 @@ def node(tmp_path):
         yield folders.node(tmp_path / "node1")
 
 
-@pytest.mark.parametrize("name", ["cluster.key", "node.key"])
+@pytest.mark.parametrize("name", ["cluster.key", "peer.key"])
 def test_modes(node, name):
     for mode, reason in [(0o400, ""), (0o440, ""), (0o640, ""), (0o644, "readable by others"),
                          (0o660, "writable by its group"), (0o602, "open to others")]:

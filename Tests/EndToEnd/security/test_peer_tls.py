@@ -126,7 +126,7 @@ def test_a_cluster_over_tls_serves_and_fails_over(guarded, standin):
     for node in guarded.nodes:
         connected = [line for line in log_lines(node) if line["message"] == "peer connected"]
         assert connected and all(line["encrypted"] for line in connected)
-        assert metric(node, "roundhouse_peer_certificate_days_left") in (823, 824, 825)
+        assert metric(node, "roundhouse_peer_certificate_days_left") in (3648, 3649, 3650)
         assert metric(node, "roundhouse_peer_authority_days_left") > 3600
     desk.write(new_user(), "Sealed", node=others[0].number)
     leader.kill()

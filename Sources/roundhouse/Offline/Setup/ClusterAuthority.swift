@@ -8,7 +8,7 @@ import Foundation
 struct ClusterAuthority {
     static let authorityDays = 3_650
     /// Apple's systems reject server certificates that are valid for more than 825 days in all.
-    static let nodeDays = 820
+    private static let httpsDays = 820
     private static let scheme = "roundhouse://"
     private static let authorityPath = "/authority"
 
@@ -70,15 +70,26 @@ struct ClusterAuthority {
     /// The name by which other nodes recognise a node's certificate.
     func uri(ofNode node: Int) -> String { "\(Self.scheme)\(cluster)/node/\(node)" }
 
-    /// A new key and certificate for a node, as NAME.key and NAME.pem.
+    /// New keys and certificates for a node. With `hosts`, NAME.pem is for HTTPS and lasts `days`,
+    /// and a peer certificate comes with it. Without, NAME.pem is the peer certificate. That lasts
+    /// as long as the CA, because a cluster whose certificates have expired has no leader.
     func issue(
-        node: Int, hosts: [Certificate.Name], days: Int = nodeDays, named name: String
+        node: Int, hosts: [Certificate.Name], days: Int? = nil, named name: String
     ) throws -> [SetupFiles.File] {
-        let issued = try CertifiedKey(
-            commonName: "Roundhouse node \(node) of \(cluster)",
-            names: [.uri(uri(ofNode: node))] + hosts, days: days, issuer: signer)
-        return Self.files(of: issued, named: name)
+        func pair(_ name: String, hosts: [Certificate.Name], days: Int?) throws -> [SetupFiles.File]
+        {
+            let issued = try CertifiedKey(
+                commonName: "Roundhouse node \(node) of \(cluster)",
+                names: [.uri(uri(ofNode: node))] + hosts, days: days, issuer: signer)
+            return Self.files(of: issued, named: name)
+        }
+        guard !hosts.isEmpty else { return try pair(name, hosts: [], days: days) }
+        return try pair(name, hosts: hosts, days: days ?? Self.httpsDays)
+            + pair(Self.peerName(beside: name), hosts: [], days: nil)
     }
+
+    /// The name of the peer certificate that comes with the HTTPS certificate of this name.
+    static func peerName(beside name: String) -> String { name == "node" ? "peer" : name + "-peer" }
 
     /// The key comes first, so that a certificate never exists without it.
     private static func files(of pair: CertifiedKey, named name: String) -> [SetupFiles.File] {

@@ -47,7 +47,7 @@ struct NodePlan {
             "operations": ["listen": text(address(host.loopback ?? "127.0.0.1", ports.operations))],
             "peer": [
                 "listen": text(address(host.listenAddress, ports.peer)),
-                "tls": ["caFile": "ca.pem", "certificateFile": "node.pem", "keyFile": "node.key"],
+                "tls": ["caFile": "ca.pem", "certificateFile": "peer.pem", "keyFile": "peer.key"],
             ],
         ]
         let settings = (own.members ?? []) + others.filter { own[$0.name.string] == nil }

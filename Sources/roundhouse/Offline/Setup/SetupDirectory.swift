@@ -55,6 +55,13 @@ struct SetupDirectory {
         return "\(folder)/\(name).pem"
     }
 
+    /// The node's separate peer certificate; nil if it has none.
+    func peerCertificateFile(ofNode node: Int) -> String? {
+        let (folder, name) = place(ofNode: node)
+        let file = "\(folder)/\(ClusterAuthority.peerName(beside: name)).pem"
+        return SetupFiles.exists(file) ? file : nil
+    }
+
     private static func nodes(in folder: String, end: String) -> [Int] {
         SetupFiles.names(in: folder).compactMap { name in
             Int(name.dropFirst(4).dropLast(end.count)).flatMap {

@@ -72,14 +72,20 @@ struct SetupFiles {
     }
 
     /// Writes all files under temporary names, then renames them in order. A file that is replaced
-    /// passes on its owner and mode, so that whoever could read it still can.
-    func write(_ files: [File], into folder: String) throws(Arguments.Problem) {
+    /// passes on its owner and mode, so that whoever could read it still can. A new file takes
+    /// them from the file named `model` with the same extension.
+    func write(
+        _ files: [File], into folder: String, like model: String? = nil
+    ) throws(Arguments.Problem) {
         let drafts = files.map { "\(folder)/.\($0.name).\(getpid())" }
         defer { for draft in drafts { unlink(draft) } }
         for (file, draft) in zip(files, drafts) {
             let path = "\(folder)/\(file.name)"
             var status = stat()
-            if stat(path, &status) != 0 {
+            let similar = model.map {
+                "\(folder)/\($0).\(URL(fileURLWithPath: path).pathExtension)"
+            }
+            if stat(path, &status) != 0, stat(similar ?? path, &status) != 0 {
                 (status.st_uid, status.st_gid) = (.max, group ?? .max)
                 status.st_mode =
                     group == nil ? (file.isSecret ? 0o600 : 0o644) : (file.isSecret ? 0o440 : 0o640)
