@@ -1,5 +1,6 @@
 #include "StorageFaults.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <sqlite3.h>
 #include <stdlib.h>
@@ -51,6 +52,7 @@ static int count(rh_faults *f, int sort, int own_code) {
     if (!f->fail_at) return SQLITE_OK;
     if (f->count != f->fail_at && !(f->is_lasting && f->count > f->fail_at)) return SQLITE_OK;
     f->has_failed = 1;
+    errno = f->reason ? f->reason : EIO;
     return f->code ? f->code : own_code;
 }
 

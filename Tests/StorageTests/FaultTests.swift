@@ -7,6 +7,8 @@ import Testing
 import Wire
 
 private let full: Int32 = 13
+private let failedWrite: Int32 = 778
+private let failedSync: Int32 = 1034
 
 /// A short life of a log: opened, written, checkpointed by closing, opened and written again.
 private struct LogLife {
@@ -88,7 +90,22 @@ struct LogFaultTests {
         #expect(number > 40)
     }
 
-    @Test func `whichever write finds the disk full, the log goes on afterwards`() throws {
+    @Test func `a sync that exceeds a quota is no full disk, because it may lose earlier writes`()
+        throws
+    {
+        let disk = FaultyDisk()
+        let (store, _) = try openLog(path(0), options: disk.options(.log))
+        defer { store.close() }
+        disk.blame(EDQUOT)
+        disk.fail(1, .writes, code: failedSync)
+        failure(.inputOutput) { try store.write(LogLife.groups[0]) }
+    }
+
+    /// For a quota, SQLite reports only a failed write.
+    @Test(arguments: [(full, ENOSPC), (failedWrite, EDQUOT)])
+    func `whichever write finds the disk full, the log goes on afterwards`(
+        code: Int32, reason: Int32
+    ) throws {
         let groups = script(groups: 6, seed: 6, largest: 9_000)
         var number = 0
         var isOver = false
@@ -96,7 +113,8 @@ struct LogFaultTests {
             number += 1
             let disk = FaultyDisk()
             let (store, _) = try openLog(path(number), options: disk.options(.log))
-            disk.fail(number, .writes, code: full)
+            disk.blame(reason)
+            disk.fail(number, .writes, code: code)
             var model = LogModel()
             for group in groups {
                 do {

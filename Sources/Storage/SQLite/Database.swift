@@ -333,14 +333,27 @@ final class Database: @unchecked Sendable {
         try check(rh_sqlite_sync_wal(handle), "syncing the WAL")
     }
 
+    /// `SQLITE_IOERR_WRITE`, `_TRUNCATE` and `_SHMSIZE`, macros that Swift does not import. A
+    /// failed sync is not among them, because it may have lost earlier writes.
+    private static let growthFailures: [Int32] = [3, 6, 19].map { SQLITE_IOERR | ($0 << 8) }
+
+    /// Whether the call that has just failed on this thread found the disk full or a quota
+    /// exceeded. It reads `errno`, because a failed commit does not set `sqlite3_system_errno`.
+    static func isOutOfSpace(_ code: Int32) -> Bool {
+        let reason = errno
+        return code & 0xff == SQLITE_FULL
+            || growthFailures.contains(code) && (reason == EDQUOT || reason == ENOSPC)
+    }
+
     /// Throws when a result code is an error.
     func check(_ code: Int32, _ what: String) throws(StorageError) {
         guard code != SQLITE_OK else { return }
+        let isOutOfSpace = Database.isOutOfSpace(code)
         let reason = String(cString: sqlite3_errstr(code))
         let message = handle.map { String(cString: sqlite3_errmsg($0)) } ?? reason
         let kind: StorageError.Kind =
             switch code & 0xff {
-            case SQLITE_FULL: .full
+            case _ where isOutOfSpace: .full
             case SQLITE_CORRUPT, SQLITE_NOTADB, SQLITE_ERROR, SQLITE_CONSTRAINT, SQLITE_SCHEMA,
                 SQLITE_MISMATCH:
                 .corrupt

@@ -85,7 +85,7 @@ final class DatabaseCopy: @unchecked Sendable {
 
     private func check(_ code: Int32, _ what: String) throws(StorageError) {
         guard code != SQLITE_OK else { return }
-        let isFull = code & 0xff == SQLITE_FULL
+        let isFull = Database.isOutOfSpace(code)
         throw StorageError(
             isFull ? .full : .inputOutput, file: path,
             "\(what): \(String(cString: sqlite3_errstr(code))) (SQLite \(code))")

@@ -5,7 +5,7 @@ public struct StorageError: Error, Hashable, Sendable, CustomStringConvertible {
     public enum Kind: Hashable, Sendable {
         /// Another process holds the data directory or the file.
         case locked
-        /// The disk (or the file's page limit) is full; nothing was written, reading goes on.
+        /// The disk, a quota or the file's page limit is full; nothing was written, reads go on.
         case full
         /// Reading, writing or syncing failed. After a write the store is dead: never retried.
         case inputOutput
