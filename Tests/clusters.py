@@ -75,6 +75,9 @@ class LocalCluster(Cluster):
         node.shim = shim.Shim(shim_library(), node.path.with_suffix(".shim"))
         node.shim.skip(self.skipped)
         node.environment = dict(node.shim.environment)
+        # A backup's syncs would take the faults that are meant for the log. `"backup": {}` in
+        # `changes` gives the default backups.
+        node.backs_up_by_default = False
 
     def __getitem__(self, number: int) -> Any:
         if self.is_any_size and len(self.nodes) == 1:

@@ -71,7 +71,7 @@ package struct BackupHealth: Equatable, Sendable {
                 + "nodes' logs for `backup`"
         }
         if reports(.unscheduled) {
-            return "no node has a recent backup: none is scheduled; set backup.directory in a "
+            return "no node has a recent backup: none is scheduled; remove backup.enabled from a "
                 + "node's configuration"
         }
         guard reports(.unknown) else { return nil }

@@ -18,6 +18,7 @@ from driver.processes import binary
 from install_page import output_of
 
 IMAGE = last_stage()
+IMAGE_VARIABLES = dict(line.split("=", 1) for line in IMAGE["ENV"])
 ENTRYPOINT = json.loads(IMAGE["ENTRYPOINT"][0])
 NETWORK = "10.88.0"
 GATEWAY = f"{NETWORK}.1"
@@ -83,7 +84,8 @@ class Engine:
         for source, target, is_read_only in files + container.mounts:
             command += ["--ro-bind" if is_read_only else "--bind", str(source), target]
         command += ["--remount-ro", "/", "--chdir", IMAGE["WORKDIR"][0], "--clearenv"]
-        for name, value in {"PATH": "/usr/local/bin:/usr/bin", **container.environment}.items():
+        variables = {"PATH": "/usr/local/bin:/usr/bin", **IMAGE_VARIABLES, **container.environment}
+        for name, value in variables.items():
             command += ["--setenv", name, value]
         return command
 

@@ -23,14 +23,16 @@ x-environment: &environment
   ROUNDHOUSE_OPERATIONS_LISTEN: 0.0.0.0:9080
   ROUNDHOUSE_PEER_LISTEN: 0.0.0.0:7081
   ROUNDHOUSE_PEER_TLS_CA_FILE: /etc/roundhouse/ca.pem
-  ROUNDHOUSE_PEER_TLS_CERTIFICATE_FILE: /etc/roundhouse/node.pem
-  ROUNDHOUSE_PEER_TLS_KEY_FILE: /etc/roundhouse/node.key
+  ROUNDHOUSE_PEER_TLS_CERTIFICATE_FILE: /etc/roundhouse/peer.pem
+  ROUNDHOUSE_PEER_TLS_KEY_FILE: /etc/roundhouse/peer.key
   ROUNDHOUSE_BOOTSTRAP_LOGIN: admin
   ROUNDHOUSE_BOOTSTRAP_PASSWORD_FILE: /etc/roundhouse/admin.password
   ROUNDHOUSE_DRAIN_SECONDS: "10"
   ROUNDHOUSE_BACKUP_DIRECTORY: /var/lib/roundhouse/backups
   ROUNDHOUSE_BACKUP_KEEP: "4"
-  ROUNDHOUSE_BACKUP_ARCHIVE: "true"
+  # A proxy reaches a container from a private address. It is trusted for clicks only.
+  ROUNDHOUSE_CLICK_PROXIES:
+    127.0.0.0/8,::1,10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,100.64.0.0/10,fc00::/7
 
 services:
   # Run once. Each node mounts only its own folder of the result.

@@ -13,8 +13,8 @@ spec:
     - { name: peer, port: 7081, targetPort: peer }
     - { name: operations, port: 9080, targetPort: operations }
 ---
-# The ready nodes. Point an Ingress or a Gateway that terminates TLS at this Service. For a bot
-# program, it must neither log nor retry its calls; see docs/operating/load-balancers.md.
+# The ready nodes. Point an Ingress or a Gateway that terminates TLS at this Service. It must not
+# log query strings, nor log or retry a bot program's calls; see docs/operating/load-balancers.md.
 apiVersion: v1
 kind: Service
 metadata:
@@ -101,16 +101,18 @@ spec:
             - name: ROUNDHOUSE_PEER_TLS_CA_FILE
               value: /etc/roundhouse/node$(ROUNDHOUSE_NODE)/ca.pem
             - name: ROUNDHOUSE_PEER_TLS_CERTIFICATE_FILE
-              value: /etc/roundhouse/node$(ROUNDHOUSE_NODE)/node.pem
+              value: /etc/roundhouse/node$(ROUNDHOUSE_NODE)/peer.pem
             - name: ROUNDHOUSE_PEER_TLS_KEY_FILE
-              value: /etc/roundhouse/node$(ROUNDHOUSE_NODE)/node.key
+              value: /etc/roundhouse/node$(ROUNDHOUSE_NODE)/peer.key
             - { name: ROUNDHOUSE_BOOTSTRAP_LOGIN, value: admin }
             - name: ROUNDHOUSE_BOOTSTRAP_PASSWORD_FILE
               value: /etc/roundhouse/node$(ROUNDHOUSE_NODE)/admin.password
             - { name: ROUNDHOUSE_DRAIN_SECONDS, value: "10" }
             - { name: ROUNDHOUSE_BACKUP_DIRECTORY, value: /var/lib/roundhouse/backups }
             - { name: ROUNDHOUSE_BACKUP_KEEP, value: "4" }
-            - { name: ROUNDHOUSE_BACKUP_ARCHIVE, value: "true" }
+            # The Ingress has a private address. It is trusted for clicks only.
+            - name: ROUNDHOUSE_CLICK_PROXIES
+              value: 127.0.0.0/8,::1,10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,100.64.0.0/10,fc00::/7
           ports:
             - { name: public, containerPort: 8080 }
             - { name: peer, containerPort: 7081 }

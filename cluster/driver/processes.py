@@ -102,19 +102,23 @@ class Node:
         self.shim: Any = None
         # With the kernel's autogroups, each session gets an equal share of the processors.
         self.has_own_session = True
+        # If false, the node makes backups only if its file has a `backup` section.
+        self.backs_up_by_default = True
 
     def start(self, environment=None, prefix=(), flags=()):
         """Starts the process; does not wait until it is ready."""
         if self.pid():
             return
         command = [*prefix, binary("roundhouse"), "serve", "--config", str(self.path), *flags]
+        is_off = not self.backs_up_by_default and b'"backup"' not in self.path.read_bytes()
+        backup = {"ROUNDHOUSE_BACKUP_ENABLED": "false"} if is_off else {}
         with open(self.log, "ab") as log:
             self.child = subprocess.Popen(
                 bound_to_parent(command) if self.bound else command,
                 stdin=subprocess.DEVNULL, stdout=log, stderr=log,
                 start_new_session=self.has_own_session,
                 process_group=None if self.has_own_session else 0,
-                env={**os.environ, **self.environment, **(environment or {})})
+                env={**os.environ, **backup, **self.environment, **(environment or {})})
         self.pid_file.write_text(f"{self.child.pid}\n")
 
     def pid(self):

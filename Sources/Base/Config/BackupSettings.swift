@@ -2,6 +2,9 @@ import Foundation
 
 /// The `backup` section of a node's configuration: scheduled backups.
 public struct BackupSettings: Sendable {
+    /// The default of `keep` in the default directory, which shares the data's disk.
+    package static let keptBesideData = 4
+
     /// Where the backups are written.
     public var directory: String
     /// The time between two backups.
@@ -13,7 +16,7 @@ public struct BackupSettings: Sendable {
     /// How long the command may run.
     public var commandTimeoutSeconds = 3_600
     /// Whether the node also archives its log.
-    public var archive = false
+    public var archive = true
     /// The longest time between two segments of the archive.
     public var archiveIntervalSeconds = 20
     /// The age at which a segment is deleted even if its backup is still kept.
@@ -26,18 +29,19 @@ public struct BackupSettings: Sendable {
     public var offSiteFile: String?
     var maxAge: Int?
 
-    /// Reads the section; nil if backups are not scheduled.
+    /// Reads the section; nil if backups are turned off.
     static func read(
         _ top: inout SettingsReader, dataDirectory: String, _ absolute: (String) -> String
     ) throws(ConfigurationError) -> BackupSettings? {
-        guard var section = try top.object("backup") else { return nil }
+        guard var section = try top.object("backup") else { return defaults(for: dataDirectory) }
+        let isEnabled = try section.flag("enabled") ?? true
         let directory = try section.text("directory")
         let interval = try section.number("intervalMinutes", in: 1...525_600)
         let keep = try section.number("keep", in: 1...10_000)
         let command = try Self.command(
             try section.exactTexts("command"), "command", section, absolute)
         let timeout = try section.number("commandTimeoutSeconds", in: 1...86_400)
-        let archive = try section.flag("archive")
+        let archive = try section.flag("archive") ?? true
         let archiveInterval = try section.number("archiveIntervalSeconds", in: 1...60)
         let maxAge = try section.number("archiveMaxAgeMinutes", in: 2...5_256_000)
         let archiveCommand = try Self.command(
@@ -45,24 +49,19 @@ public struct BackupSettings: Sendable {
         let archiveTimeout = try section.number("archiveCommandTimeoutSeconds", in: 1...86_400)
         let offSiteFile = try section.text("offSiteFile").map(absolute)
         try section.finish()
-        if offSiteFile != nil, archive != true || command != nil || archiveCommand != nil {
+        if offSiteFile != nil, !archive || command != nil || archiveCommand != nil {
             throw section.problem(
                 "offSiteFile", "needs archive to be true, and replaces command and archiveCommand")
         }
-        if archiveCommand != nil, archive == nil {
-            throw section.missing("archive", advice: "archiveCommand runs only if it is true")
-        }
-        guard let directory else {
-            let numbers = [interval, keep, timeout, archiveInterval, maxAge, archiveTimeout]
-            if numbers.allSatisfy({ $0 == nil }), command == nil, archive != true { return nil }
-            throw section.missing("directory", advice: "scheduled backups need a directory")
-        }
-        var settings = BackupSettings(directory: absolute(directory))
+        guard isEnabled else { return nil }
+        var settings =
+            directory.map { BackupSettings(directory: absolute($0)) }
+            ?? defaults(for: dataDirectory)
         settings.intervalMinutes = interval ?? settings.intervalMinutes
         settings.keep = keep ?? settings.keep
         settings.command = command
         settings.commandTimeoutSeconds = timeout ?? settings.commandTimeoutSeconds
-        settings.archive = archive ?? false
+        settings.archive = archive
         settings.archiveIntervalSeconds = archiveInterval ?? settings.archiveIntervalSeconds
         settings.maxAge = maxAge
         settings.archiveCommand = archiveCommand
@@ -80,6 +79,23 @@ public struct BackupSettings: Sendable {
                 "must be at least twice intervalMinutes, or segments expire too early")
         }
         return settings
+    }
+
+    private static func defaults(for dataDirectory: String) -> BackupSettings {
+        BackupSettings(directory: defaultDirectory(for: dataDirectory), keep: keptBesideData)
+    }
+
+    /// Beside the data directory, so that the backups survive when that is emptied or replaced.
+    /// Inside it if it is a volume of its own or the only writable place, as in a container.
+    private static func defaultDirectory(for dataDirectory: String) -> String {
+        let data = URL(fileURLWithPath: dataDirectory).absoluteURL.standardized
+        let (beside, inside) = (data.path + "-backups", data.path + "/backups")
+        // An operator's commands run outside the node's sandbox, and must find the same place.
+        if let used = [beside, inside].first(where: { access($0, F_OK) == 0 }) { return used }
+        let parent = data.deletingLastPathComponent().path
+        var (own, outer) = (stat(), stat())
+        guard stat(data.path, &own) == 0, stat(parent, &outer) == 0 else { return beside }
+        return own.st_dev == outer.st_dev && access(parent, W_OK | X_OK) == 0 ? beside : inside
     }
 
     /// The script that is installed beside this program, or else the one in `PATH`.

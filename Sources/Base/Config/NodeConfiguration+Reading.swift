@@ -88,14 +88,8 @@ extension NodeConfiguration {
             ssoAllowsPrivate = try section.flag("allowPrivate") ?? ssoAllowsPrivate
             try section.finish()
         }
-        for (place, proxy) in (try top.texts("trustedProxies") ?? []).enumerated() {
-            guard let range = IPRange(proxy) else {
-                throw top.problem(
-                    "trustedProxies[\(place)]",
-                    "must be an IP address or a CIDR range such as 10.0.0.0/8, not \"\(proxy)\"")
-            }
-            trustedProxies.append(range)
-        }
+        trustedProxies = try top.ranges("trustedProxies") ?? trustedProxies
+        clickProxies = try top.ranges("clickProxies") ?? clickProxies
         drainSeconds = try top.number("drainSeconds", in: 0...3600) ?? drainSeconds
         rebuildsDamagedSessions = try top.flag("rebuildDamagedSessions") ?? false
         if let name = try top.word("logLevel") {

@@ -37,10 +37,13 @@ public struct NodeConfiguration: Sendable {
     public var hooks = HookSettings()
     /// Whether the provider of company sign-in may be on this machine or in a private network.
     public var ssoAllowsPrivate = false
-    /// Scheduled backups; nil: none.
+    /// Scheduled backups; nil if they are turned off.
     public var backup: BackupSettings?
     /// Addresses of reverse proxies whose `X-Forwarded-For` is believed.
     public var trustedProxies: [IPRange] = []
+    /// Further proxies whose `X-Forwarded-For` is believed, but only for clicks. A plain tunnel
+    /// passes on a forged header, which must not reach sign-ins or the audit log.
+    public var clickProxies = ["127.0.0.0/8", "::1"].compactMap { IPRange($0) }
     /// How long the node keeps serving after SIGTERM while it reports that it is not ready.
     public var drainSeconds = 0
     /// Whether a node without peers replaces a damaged evicted session with a substitute.
@@ -78,6 +81,8 @@ public struct NodeConfiguration: Sendable {
     public struct TelegramSettings: Sendable {
         /// Base URL, without a final slash.
         public var apiURL = "https://api.telegram.org"
+        /// Whether that is Telegram's own server.
+        package var isOfficial: Bool { apiURL == TelegramSettings().apiURL }
         /// The base of links that open a bot, without a final slash.
         public var linkURL = "https://t.me"
         /// A PEM file with authorities to trust beside the system's; nil: the system's only.
@@ -191,7 +196,7 @@ public struct NodeLimits: Sendable, Hashable {
     public var clickSweepSeconds = 3600
     /// `electionTimeoutMilliseconds`: the shortest election timeout.
     public var electionTimeoutMilliseconds = 150
-    /// `clockJumpHours`: the longest downtime that a single node skips without an operator.
+    /// `clockJumpHours`: the longest downtime that a single node skips by its own clock alone.
     public var clockJumpHours = 168
     /// `clickDetailKiBPerDay`: click detail that one node stores for one client address.
     public var clickDetailKiBPerDay = 2_048

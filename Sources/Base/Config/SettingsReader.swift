@@ -163,6 +163,21 @@ struct SettingsReader {
         return texts
     }
 
+    /// A list of IP addresses and CIDR ranges.
+    mutating func ranges(_ key: String) throws(ConfigurationError) -> [IPRange]? {
+        guard let texts = try texts(key) else { return nil }
+        var ranges: [IPRange] = []
+        for (place, text) in texts.enumerated() {
+            guard let range = IPRange(text) else {
+                throw problem(
+                    "\(key)[\(place)]",
+                    "must be an IP address or a CIDR range such as 10.0.0.0/8, not \"\(text)\"")
+            }
+            ranges.append(range)
+        }
+        return ranges
+    }
+
     /// A whole number within bounds.
     mutating func number(_ key: String, in range: ClosedRange<Int>) throws(ConfigurationError)
         -> Int?

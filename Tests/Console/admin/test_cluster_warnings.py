@@ -206,7 +206,7 @@ def test_the_cluster_page_warns_until_a_node_has_a_backup(office, tmp_path):
 
     def restart(command):
         node = office.cluster[1]
-        backup = {"directory": str(tmp_path), "command": command and [command]}
+        backup = {"directory": str(tmp_path), "command": command and [command], "archive": False}
         node.stop()
         node.path.write_text(json.dumps({**node.configuration, "backup": backup}))
         office.cluster.start()

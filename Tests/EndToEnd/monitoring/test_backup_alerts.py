@@ -11,7 +11,8 @@ def test_a_failing_command_and_a_lost_schedule_raise_alerts(new_cluster, tmp_pat
     use_real_clock(monkeypatch)
     trigger = tmp_path / "fail"
     command = ["sh", "-c", 'until [ -e "$0" ]; do sleep 0.1; done; exit 1', str(trigger)]
-    backup = {"directory": "backups", "command": command, "commandTimeoutSeconds": 120}
+    backup = {"directory": "backups", "command": command, "commandTimeoutSeconds": 120,
+              "archive": False}
     cluster = new_cluster(nodes=1, changes={"backup": backup})
     node = cluster[1]
     with contextlib.closing(Prometheus(tmp_path, cluster)) as prometheus:
@@ -27,7 +28,7 @@ def test_a_failing_command_and_a_lost_schedule_raise_alerts(new_cluster, tmp_pat
         wait_until("an alert", lambda: "RoundhouseBackupFailing" in fired(), 60, every=0.25)
         assert "RoundhouseBackupsStopped" not in fired()
         node.stop()
-        node.path.write_text(json.dumps({**node.configuration, "backup": None}))
+        node.path.write_text(json.dumps({**node.configuration, "backup": {"enabled": False}}))
         node.start()
         wait_until("an alert", lambda: "RoundhouseBackupsStopped" in fired(), 60, every=0.25)
 

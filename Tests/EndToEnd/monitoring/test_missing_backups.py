@@ -32,7 +32,7 @@ def test_one_nodes_backup_counts_for_the_cluster(new_cluster, tmp_path):
 
     copied = tmp_path / "copied"
     command = ["sh", "-c", 'until [ -e "$0" ]; do sleep 0.1; done', str(copied)]
-    backup = {"directory": str(tmp_path / "backups"), "command": command}
+    backup = {"directory": str(tmp_path / "backups"), "command": command, "archive": False}
     maker.path.write_text(json.dumps({**maker.configuration, "backup": backup}))
     maker.start()
     try:
@@ -45,7 +45,8 @@ def test_one_nodes_backup_counts_for_the_cluster(new_cluster, tmp_path):
 
 def test_a_backup_grows_old_while_later_ones_fail(new_cluster, tmp_path):
     broken = tmp_path / "broken"
-    backup = {"directory": str(tmp_path / "backups"), "command": ["test", "!", "-e", str(broken)]}
+    backup = {"directory": str(tmp_path / "backups"), "command": ["test", "!", "-e", str(broken)],
+              "archive": False}
     node = new_cluster(nodes=1, changes={"backup": backup})[1]
     assert warning_when(node, "recent") == "" and is_recent(node)
     newest = node.status()["backup"]["newestAt"]

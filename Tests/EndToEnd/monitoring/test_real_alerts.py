@@ -43,7 +43,8 @@ class World:
         for node in self.cluster.nodes:
             node.configuration["dataDirectory"] = str(self.disks.data(node.number))
             if node.number == 1:
-                node.configuration["backup"] = {"directory": str(directory / "backups")}
+                node.configuration["backup"] = {
+                    "directory": str(directory / "backups"), "archive": False}
             node.path.write_text(json.dumps(node.configuration))
         self.cluster.start()
         self.prometheus = Prometheus(directory, self.cluster)

@@ -11,17 +11,19 @@ import subprocess
 import types
 
 import pytest
+from clusters import shim_library
 from desk import new_user
 from driver.configuration import NO_TELEGRAM, write_secret
 from driver.privileges import NeedsRoot
-from driver.processes import binary
+from driver.processes import binary, faked_clock
 from driver.seeding import administrator
 from driver.standin import StandIn
 from driver.waiting import free_ports, wait_until
 from setup_folders import Folders, contents, on_terminal, roundhouse, strict_trust
 
 TOKEN, BOT = "7000001:initTokeninitTokeninitTokeninitToken", "init_support_bot"
-FILES = {"node.json", "cluster.key", "ca.pem", "node.pem", "node.key", "admin.password"}
+FILES = {"node.json", "cluster.key", "ca.pem", "node.pem", "node.key", "peer.pem", "peer.key",
+         "admin.password"}
 
 
 def settings(directory, number):
@@ -45,7 +47,8 @@ def test_each_folder_is_complete_and_private(tmp_path):
         is_secret = name.endswith((".key", ".password"))
         assert stat.S_IMODE((directory / name).stat().st_mode) == (0o600 if is_secret else 0o644)
     assert files["node1/admin.password"].decode().strip() not in done.stdout
-    for name, distinct in [("cluster.key", 1), ("admin.password", 1), ("node.key", 3)]:
+    for name, distinct in [("cluster.key", 1), ("admin.password", 1), ("node.key", 3),
+                           ("peer.key", 3)]:
         assert len({files[f"node{number}/{name}"] for number in (1, 2, 3)}) == distinct
 
     first, third = settings(directory, 1), settings(directory, 3)
@@ -84,13 +87,14 @@ def test_an_added_node_keeps_backups_beside_its_data_unless_the_operator_chose(t
     assert settings(tmp_path, 1)["backup"] == backup
     roundhouse(*init, "--add", 2, "b", "--data-directory", "/srv/b")
     assert settings(tmp_path, 2)["backup"] == backup | {"directory": "/srv/b/backups"}
-    for number, chosen in [(2, {"backup": {"directory": "/mnt/backups"}}), (3, {})]:
+    for number, chosen in [(2, {"backup": {"directory": "/mnt/backups"}}), (3, {}),
+                           (4, {"backup": {"enabled": False}})]:
         model = settings(tmp_path, number)
-        del model["backup"]
+        model.pop("backup", None)
         (tmp_path / f"node{number}/node.json").write_text(json.dumps(model | chosen))
         done = roundhouse(*init, "--add", number + 1, "c", "--data-directory", "/srv/c")
         assert settings(tmp_path, number + 1).get("backup") == chosen.get("backup")
-        assert ("makes no backups" in done.stdout) == (not chosen)
+        assert ("makes no backups" in done.stdout) == (number == 4)
 
 
 @pytest.mark.parametrize("words, reason", [
@@ -262,12 +266,27 @@ def test_a_renewed_certificate_is_served_after_sighup(site):
 
     old = served()
     roundhouse("certificate", "renew", "--directory", site.made)
-    for name in ("node.pem", "node.key"):
+    for name in ("node.pem", "node.key", "peer.pem", "peer.key"):
         shutil.copy(site.made / "node3" / name, node.path.parent)
     node.signal(signal.SIGHUP)
     wait_until("the new certificate", lambda: served() != old)
     assert served() == (site.made / "node3/node.pem").read_text()
     wait_until("the peer certificate", lambda: "loaded peer certificate" in node.log.read_text())
+
+
+@pytest.mark.parametrize(("days", "verb"), [(790, "expires"), (850, "expired")])
+def test_the_cluster_outlives_its_https_certificates_and_warns_of_them(tmp_path, days, verb):
+    roundhouse("init", "--directory", tmp_path, "--telegram-api", NO_TELEGRAM, *["localhost"] * 3)
+    ahead = int(faked_clock().get("STORM_WALL_SECONDS", "0")) + days * 86_400
+    clock = {"LD_PRELOAD": str(shim_library()), "STORM_WALL_SECONDS": str(ahead)}
+    with Folders() as folders:
+        nodes = [folders.node(tmp_path / f"node{number}") for number in (1, 2, 3)]
+        for node in nodes:
+            node.start(clock)
+        for node in nodes:
+            node.wait_ready()
+        wait_until("the warning", lambda: f"node 1: its certificate {verb} on" in roundhouse(
+            "status", "--config", nodes[0].path, **clock).stdout)
 
 
 def test_an_added_node_joins(site):

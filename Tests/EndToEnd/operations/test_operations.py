@@ -300,6 +300,9 @@ def test_serve_alone_needs_nothing(tmp_path):
         data = tmp_path / "roundhouse-data"
         assert {"log.db", "state.db", "spool.db", "cluster.key"} <= {
             path.name for path in data.iterdir()}
+        for pattern in ("backup-*.db", "archive-*/*/*.segment"):
+            wait_until(pattern, lambda pattern=pattern: list(
+                (tmp_path / "roundhouse-data-backups").glob(pattern)))
     finally:
         child.terminate()
         assert child.wait(15) == 0

@@ -37,7 +37,8 @@ def is_running(pid_file):
 @pytest.fixture
 def cluster_with(new_cluster, tmp_path):
     def make(*command, **settings):
-        backup = {"directory": str(tmp_path / "backups"), "command": list(map(str, command))}
+        backup = {"directory": str(tmp_path / "backups"), "command": list(map(str, command)),
+                  "archive": False}
         return new_cluster(nodes=1, start=False, changes={"backup": backup | settings})
 
     return make
@@ -131,7 +132,7 @@ def test_invalid_commands(cluster_with):
         configure(node, backup={"directory": "b", "command": command})
         assert reason in roundhouse("config", "check", node.path, code=os.EX_CONFIG).stderr
     configure(node, backup={"command": ["true"]})
-    assert "backup.directory" in roundhouse("config", "check", node.path, code=os.EX_CONFIG).stderr
+    roundhouse("config", "check", node.path)
 
 
 def test_a_node_that_has_not_joined_has_no_backup(new_cluster, tmp_path):

@@ -50,7 +50,7 @@ def folder(tmp_path):
 
 @pytest.fixture
 def cluster(new_cluster, folder):
-    backup = {"directory": str(folder), "intervalMinutes": 60, "keep": 2}
+    backup = {"directory": str(folder), "intervalMinutes": 60, "keep": 2, "archive": False}
     return new_cluster(nodes=1, start=False, changes={"backup": backup})
 
 
@@ -143,11 +143,11 @@ def test_a_shutdown_abandons_the_backup(cluster, node, folder):
 def test_the_settings(new_cluster, node, folder):
     folder.write_text("")
     assert "scheduled backups will fail" in roundhouse("config", "check", node.path).stderr
-    for backup, reason in [({"keep": 3}, "backup.directory: is missing"),
+    for backup, reason in [({"enabled": "no"}, "backup.enabled: must be true or false"),
                            ({"directory": "b", "keep": 0}, "from 1 to 10000")]:
         node.path.write_text(json.dumps({**node.configuration, "backup": backup}))
         assert reason in roundhouse("config", "check", node.path, code=os.EX_CONFIG).stderr
-    assert metrics(new_cluster(nodes=1)[1]) == {}
+    assert metrics(new_cluster(nodes=1, changes={"backup": {"enabled": False, "keep": 3}})[1]) == {}
 
 
 def test_a_node_that_lost_its_data_displaces_no_backup(cluster, node, folder):

@@ -9,8 +9,7 @@ import Wire
 /// cluster or for those that join later.
 struct ClusterSetup {
     private static let drainSeconds: Int64 = 10
-    /// Fewer than the setting's default, because these backups share the data's disk.
-    private static let keptBackups: Int64 = 4
+    private static let keptBackups = Int64(BackupSettings.keptBesideData)
     private static let offSiteFile = "offsite.env"
 
     let directory: SetupDirectory

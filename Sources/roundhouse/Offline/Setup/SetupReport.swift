@@ -61,10 +61,13 @@ struct SetupReport {
     }
 
     private func printBackups() {
-        guard let path = backup?["directory"]?.string else {
-            return print("\nThis node makes no backups. To schedule them, set backup.directory.")
+        guard backup?["enabled"]?.bool != false else {
+            return print("\nThis node makes no backups, because backup.enabled is false.")
         }
-        let place = path.hasPrefix("/") ? path : "\(path)/ in the node's folder"
+        let path = backup?["directory"]?.string
+        let place =
+            path.map { $0.hasPrefix("/") ? $0 : "\($0)/ in the node's folder" }
+            ?? "a folder beside the data directory"
         guard let file = backup?["offSiteFile"]?.string else {
             return print("\nScheduled backups go to \(place). Keep a copy off-site.")
         }
