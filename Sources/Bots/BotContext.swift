@@ -22,6 +22,9 @@ package protocol BotContext: JobContext {
     /// Whether too few nodes can write to their disks for a commit.
     var lacksWriters: Bool { get }
 
+    /// Offers one of Telegram's dates to a single node that doubts its clock.
+    func witness(time: () -> LogTime?)
+
     /// Reads a stored file from this node's disk. Completes with nil if that is not possible now.
     func read(_ file: StoredFile, completion: @escaping ([UInt8]?) -> Void)
     /// Gives an edit the text of its reply's last delivered edit, if the history has one. Completes

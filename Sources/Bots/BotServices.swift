@@ -1,8 +1,10 @@
 import Base
+import HTTP
 import Jobs
 import Raft
 import Routing
 import Transport
+import Wire
 
 /// The parts of one node that call the Bot API. Loop's thread only.
 package final class BotServices {
@@ -35,7 +37,16 @@ package final class BotServices {
         node: any BotContext, access: BotAccess, listenerTLS: TLSServerContext?, pool: WorkerPool
     ) {
         let client = access.makeClient()
-        client.onCall = { [weak node] in node?.metrics.botCalls.count($0, seconds: $1, $2) }
+        // A self-hosted server may have the same wrong clock as this node.
+        let isTelegram = node.configuration.telegram.isOfficial
+        client.onCall = { [weak node] method, seconds, result in
+            node?.metrics.botCalls.count(method, seconds: seconds, result)
+            guard isTelegram, case .success(let response) = result else { return }
+            node?.witness {
+                let date = response.header("Date").flatMap { HTTPDate.milliseconds($0.string) }
+                return date.map { LogTime(milliseconds: $0) }
+            }
+        }
         self.node = node
         delivery = Delivery(node: node, client: client)
         fileSender = FileSender(node: node, pool: pool)

@@ -342,6 +342,15 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
     /// The disk has more or less room than before.
     func roomChanged(to room: Room) { input { $0.roomChanged(to: room) } }
 
+    /// Offers one of Telegram's dates to a single node that doubts its clock. `time` is evaluated
+    /// only then.
+    func witness(time: () -> LogTime?) {
+        guard !isRetired else { return }
+        advanceTime()
+        guard readReplica({ $0.needsTimeWitness }), let time = time() else { return }
+        input { $0.timeWitnessed(time) }
+    }
+
     /// Sets the status that peers receive with each probe reply.
     func share(status: [UInt8]) { replica.sharedStatus = status }
 

@@ -10,6 +10,31 @@ extension Replica {
         take(.syncClock, request, deadline)
     }
 
+    /// Whether this is the only voter and its clock is ahead of log time, as after a long downtime
+    /// or a suspension. It then has no other clock to compare with than Telegram's.
+    public var needsTimeWitness: Bool {
+        isSingleClock && raft.configuration.voters.contains(id)
+            && wall.milliseconds - logTime.milliseconds > ClockReport.toleranceMilliseconds
+    }
+
+    /// Telegram has dated something `time`. Log time jumps to the earlier of that and this node's
+    /// clock, because both sources agree that so much time has passed.
+    public mutating func timeWitnessed(_ time: LogTime) {
+        guard failure == nil, needsTimeWitness,
+            time <= wall.adding(milliseconds: Self.witnessSlackMilliseconds),
+            time > logTime.adding(milliseconds: ClockReport.toleranceMilliseconds)
+        else { return }
+        clock.raise(to: min(time, wall), now: now, towards: agreement.slewTarget)
+        // The date contradicts the rest of the gap, which `catchUp` must not skip for being short.
+        if time < wall.adding(milliseconds: -Self.witnessSlackMilliseconds) {
+            agreement.isConfirmed = true
+        }
+        compareClocks()
+    }
+
+    /// How far a date can be from a right clock: Telegram keeps an update for 24 hours.
+    private static let witnessSlackMilliseconds: Int64 = 25 * 3_600_000
+
     /// The time by which retention may delete data; nil while too few clocks are known.
     ///
     /// It is never later than log time or than a majority's clocks. A single voter's jump counts

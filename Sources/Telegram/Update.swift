@@ -69,6 +69,14 @@ public struct Update: Hashable, Sendable {
         }
     }
 
+    /// When the event in an update's JSON happened, in seconds since 1970; nil for a kind without a
+    /// date, such as a button press. Slower than `decode`.
+    public static func date(in body: [UInt8]) -> Int64? {
+        // An update that cannot be parsed has no date.
+        let content = (try? JSONValue.parse(body))?.members?.first { $0.name != "update_id" }?.value
+        return content?["edit_date"]?.int ?? content?["date"]?.int
+    }
+
     /// The next value of a document; nil without an `update_id`.
     private static func decode(_ json: inout JSONScanner) throws(WireError) -> Update? {
         var id: Int64?

@@ -163,6 +163,50 @@ private let day: Int64 = 86_400_000
         #expect(desk[1].retentionTime! >= desk.wall.adding(milliseconds: 40 * day - 100))
     }
 
+    @Test(arguments: [0, 3_000, -20 * 3_600_000] as [Int64])
+    func `A single node accepts a long jump that Telegram's date confirms`(age: Int64) throws {
+        var desk = cluster(1)
+        try restart(1, skew: 10 * day, &desk)
+        desk.run(.seconds(1))
+        let date = desk.wall.adding(milliseconds: 10 * day + age)
+        desk[1].timeWitnessed(date)
+        #expect(error(&desk) == 10 * 86_400)
+        #expect(!desk[1].needsTimeWitness)
+        #expect(desk[1].retentionTime! <= date.adding(milliseconds: 1_000))
+    }
+
+    @Test func `A single node that was suspended follows Telegram's date`() {
+        var desk = cluster(1)
+        desk.skews[NodeID(1)] = 2 * day
+        desk.run(.seconds(1))
+        #expect(abs(error(&desk)) <= 1)
+        let date = desk.wall.adding(milliseconds: 2 * day)
+        desk[1].timeWitnessed(date)
+        #expect(error(&desk) == 2 * 86_400)
+    }
+
+    @Test(arguments: [(0, 0), (-3, 0), (4, 4), (400, 0)] as [(Int64, Int64)])
+    func `A wrong clock takes log time no further than Telegram's date`(
+        days: Int64, expected: Int64
+    ) throws {
+        var desk = cluster(1)
+        try restart(1, skew: 10 * day, &desk)
+        desk.run(.seconds(1))
+        let date = desk.wall.adding(milliseconds: days * day)
+        desk[1].timeWitnessed(date)
+        #expect(abs(error(&desk) - expected * 86_400) <= 1)
+    }
+
+    @Test func `Telegram's date does not outvote other nodes`() {
+        var desk = cluster()
+        let leader = desk.leader!
+        desk.skews[NodeID(leader)] = 10 * day
+        desk.run(.seconds(1))
+        let date = desk.wall.adding(milliseconds: 10 * day)
+        desk[leader].timeWitnessed(date)
+        #expect(error(&desk) == 0)
+    }
+
     @Test func `An operator sets log time back, and the next leader continues from there`() {
         var desk = cluster(skew: 40 * day)
         desk.skews = [:]

@@ -16,6 +16,16 @@ import Wire
         try Update.decode(Array(json.utf8))
     }
 
+    @Test(
+        arguments: [
+            (#""message":{"date":5,"reply_to_message":{"date":1}}"#, 5),
+            (#""edited_business_message":{"date":5,"edit_date":9}"#, 9),
+            (#""callback_query":{"message":{"date":5}}"#, nil), (#""message":"#, nil),
+        ] as [(String, Int64?)])
+    func `An update of any kind has the date of its event`(content: String, date: Int64?) {
+        #expect(Update.date(in: Array(#"{"update_id":1,\#(content)}"#.utf8)) == date)
+    }
+
     static func message(_ fields: String) throws -> Message? {
         let json = """
             {"update_id":1,"message":{"message_id":2,"from":{"id":3,"first_name":"A"},\

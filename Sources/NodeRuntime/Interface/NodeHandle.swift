@@ -44,6 +44,9 @@ package struct NodeHandle {
     /// This node's wall clock, corrected if the cluster knows it to be wrong.
     package var clusterTime: LogTime { node.clusterTime }
 
+    /// See `Node.witness`.
+    package func witness(time: () -> LogTime?) { node.witness(time: time) }
+
     /// Completes once a quorum has confirmed that `state` holds every committed entry.
     package func confirmRead(completion: @escaping (Answer) -> Void) {
         node.confirmRead(completion: completion)

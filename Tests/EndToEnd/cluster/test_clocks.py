@@ -1,15 +1,18 @@
 """One wrong wall clock moves nothing, and an operator can correct log time."""
 
 import datetime
+import json
 import subprocess
 import time
 import urllib.request
 
 import pytest
 from clicks import BROWSER, clicks_on_disk
-from desk import Desk, new_user
+from desk import Desk, new_update_id, new_user
+from driver import telegram
 from driver.api import request
 from driver.processes import binary
+from driver.seeding import administrator
 from node_control import start_nodes
 
 DAY = 86_400
@@ -140,6 +143,33 @@ def test_a_single_node_makes_a_long_jump_only_for_its_operator(new_clocked_desk)
     assert roundhouse(node, "clock", "sync").returncode == 0
     assert abs(log_time_error(desk.cluster, node) - 40 * DAY) < 30
     assert click(desk, node, code) == 410
+
+
+def write_dated(desk, ahead):
+    """A new customer writes by a clock that is this far ahead; returns their session's error."""
+    user = new_user()
+    update = json.loads(telegram.message_update(new_update_id(), user, "Hello"))
+    update["message"]["date"] += round(ahead + desk.cluster.skipped)
+    assert desk.post_update(json.dumps(update).encode()).status == 200
+    desk.cluster.settle()
+    admin = administrator(desk.cluster[1].url, desk.cluster.admin_password)
+    [session] = [each for each in admin.sessions("all", project=desk.id)
+                 if each["customer"]["id"] == str(user)]
+    return seconds_ahead(desk.cluster, session["openedAt"]) - ahead
+
+
+@pytest.mark.parametrize("is_suspended", [False, True])
+def test_a_single_node_accepts_a_clock_that_telegram_confirms(new_clocked_desk, is_suspended):
+    desk = new_clocked_desk(1)
+    [node] = desk.cluster.nodes
+    if is_suspended:
+        node.shim.set_clock(10 * DAY)
+    else:
+        restart(node, 10 * DAY)
+    # This date shows the clock to be wrong, and the next one shows it to be right.
+    assert abs(write_dated(desk, 0)) < 30
+    assert abs(write_dated(desk, 10 * DAY)) < 30
+    assert node.status()["clockNotes"] == []
 
 
 def test_retention_does_not_follow_a_short_jump_of_a_single_node(new_clocked_desk):

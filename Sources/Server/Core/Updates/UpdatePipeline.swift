@@ -1,4 +1,5 @@
 import APIModels
+import Bots
 import HTTPService
 import NodeRuntime
 import Replica
@@ -72,6 +73,8 @@ final class UpdatePipeline {
     func admit(_ incoming: IncomingUpdate) {
         if let problem = node.outOfRoom { return respond(incoming, .refused(problem.sentence)) }
         if node.isOverloaded || node.isStopping { return respond(incoming, .refused("busy")) }
+        // First, so that this update is already dated by a clock that it confirms.
+        node.witness { Update.date(in: incoming.body).map { LogTime(telegram: $0) } }
         classify(incoming)
     }
 
