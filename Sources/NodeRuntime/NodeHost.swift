@@ -55,6 +55,8 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
     private(set) lazy var startup = StartupWatch(host: self)
     /// Set from the first SIGTERM or SIGINT on.
     private(set) var shutdown: Shutdown?
+    /// Whether the files could not be opened for lack of disk space, which is tried again.
+    private(set) var awaitsRoom = false
     let worker: WorkerPool
     /// Timers and answers under way may still name them; they hold next to nothing.
     private var retired: [Node] = []
@@ -63,7 +65,7 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
     let botAccess: BotAccess
     private let hookNames: Resolver
     private let hookTrust: TLSClientContext
-    /// Nil unless `backup.directory` is set.
+    /// Nil if backups are turned off.
     let backups: ScheduledBackups?
     private let descriptors: DescriptorBudget
     private let connectionWatch: ConnectionWatch
@@ -133,6 +135,21 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
     /// The node, while there is one.
     var node: Node? { if case .serving(let node) = stage { node } else { nil } }
 
+    /// Nil if no backup may be deleted. A rehearsal's backup directory may be production's, and an
+    /// empty node may yet join a rehearsal.
+    var pruner: BackupPruner? { standing == .live ? backups?.archive.pruner : nil }
+
+    /// A snapshot of this size was put off for lack of space, so its next attempt gets that of old
+    /// backups.
+    func makeRoom(forSnapshot size: UInt64, on pool: WorkerPool) {
+        guard let pruner else { return }
+        // If the pool is busy, the next attempt asks again.
+        _ = pool.submit(on: loop) {
+            if pruner.sharesDataDisk { pruner.makeRoom(for: size) }
+        } completion: {
+        }
+    }
+
     /// Opens the files and loads the rows, then serves.
     func start() {
         let (directory, configuration) = (directory, configuration)
@@ -199,6 +216,7 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
 
     private func serve(_ loaded: Loaded) throws {
         let started = loop.now
+        awaitsRoom = false
         let incarnation = SecureRandom.uint64()
         let applied = loaded.found.state.applied
         let known =
@@ -307,9 +325,36 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
         retire(node, "replacing an unusable state.db") { () throws -> Loaded in throw error }
     }
 
+    /// The time between two attempts to open the files on a full disk.
+    private static let roomPause: Duration = .seconds(2)
+
+    /// Frees what the node can, and starts again. An exit would last until an operator notices.
+    private func awaitRoom(after problem: StorageError) {
+        if !awaitsRoom {
+            log.error("waiting for disk space to start", ["reason": .text(problem.description)])
+        }
+        let pause: Duration = awaitsRoom ? Self.roomPause : .zero
+        awaitsRoom = true
+        stage = .loading(
+            "the disk of \(directory.path) is full; free up space, or raise its quota")
+        let (directory, configuration, pruner) = (directory, configuration, pruner)
+        _ = loop.schedule(after: pause) { [unowned self] in
+            run { () throws -> Loaded in
+                let judge = RoomJudge(mark: configuration.limits.diskReserveBytes)
+                // Less space may be enough to start.
+                _ = DiskReserve(in: directory, size: judge.reserve)
+                    .fits(spare: judge.margin, pruning: pruner)
+                return try Loaded.load(from: directory, configuration)
+            }
+        }
+    }
+
     /// A start failed. Bad rows are put aside: a log that is whole gives them again, else a peer
-    /// does; everything else ends the process.
+    /// does. A full disk is waited for; everything else ends the process.
     private func recover(from error: any Error) throws {
+        if let problem = error as? StorageError, problem.kind == .full {
+            return awaitRoom(after: problem)
+        }
         guard let problem = error as? StorageError, problem.kind == .corrupt,
             let log = try? Stores.openLog(directory, configuration)
         else { throw error }

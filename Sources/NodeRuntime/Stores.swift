@@ -109,9 +109,7 @@ package final class Stores: Sendable {
         let searched = try found.state.reader()
         let reported = try found.state.reader()
         let onFailure: @Sendable (StorageError) -> Void = { error in relay.failed(error) }
-        let onFull: @Sendable (StorageError?) -> Void = { error in
-            if let error { relay.foundNoRoom(error) }
-        }
+        let onFull: @Sendable (StorageError?) -> Void = { relay.writerChanged(isFull: $0 != nil) }
         log = LogWriter(
             store: found.log, onDurable: { id in relay.wrote(id) },
             onSync: { relay.syncNanoseconds.store($0, ordering: .relaxed) }, onFull: onFull,
@@ -240,9 +238,9 @@ final class StorageRelay: @unchecked Sendable {  // `node` is touched on the loo
                 ["file": .text(file), "reason": .text(reason)])
         }
     }
-    /// A write found no room and is tried again.
-    func foundNoRoom(_ error: StorageError) {
-        loop.post { self.node?.disk.foundNoRoom(error) }
+    /// A write found no room and is tried again, or such a write has succeeded at last.
+    func writerChanged(isFull: Bool) {
+        loop.post { self.node?.disk.writerChanged(isFull: isFull) }
     }
 }
 

@@ -43,6 +43,8 @@ final class LogArchive {
 
     /// Whether the segments continue a backup for which `backup.command` has yet to succeed.
     var awaitsBaseCopy = false
+    /// Made here, because segments may be deleted only through the writer.
+    let pruner: BackupPruner
 
     private let loop: EventLoop
     private let log: Log
@@ -62,6 +64,8 @@ final class LogArchive {
     /// The backups that gaps have caused since the last scheduled one.
     private var extraBases = 0
     private var hasNewBase = false
+    /// `BackupPruner.Report.count` at the last survey.
+    private var pruned = 0
     private var isCopying = false
     /// `Report.written` when the last successful command began.
     private var copied: Int?
@@ -82,7 +86,11 @@ final class LogArchive {
         (self.loop, self.log, isEnabled, folder) = (loop, log, settings.archive, writer.folder)
         interval = .seconds(settings.archiveIntervalSeconds)
         command = BackupCommand(forArchive: settings)
-        shared = Shared(writer)
+        let shared = Shared(writer)
+        self.shared = shared
+        pruner = BackupPruner(settings, configuration, log: log) {
+            shared.writer.withLock { $0.survey(at: WallClock.now() / 1000) }
+        }
         hasCommands = settings.archive && (command != nil || settings.command != nil)
         if command != nil, settings.command == nil {
             log.warning("backup.archiveCommand copies no backups; also set backup.command")
@@ -128,6 +136,9 @@ final class LogArchive {
         self.currentNode = currentNode
         lookLater()
     }
+
+    /// Compaction is waiting, perhaps to remove an erased customer's entries.
+    func hurry() { if report.failure == nil { nextWrite = min(nextWrite, uptime) } }
 
     /// A backup has been written. Repeated gaps get ever fewer, because each is a full copy.
     func didMakeBase() {
@@ -202,7 +213,9 @@ final class LogArchive {
             node.appliedIndex.rawValue > $0.rawValue + Self.maxEntries
         }
         let writes = began >= nextWrite || (isLong == true && report.failure == nil)
-        let surveys = began >= nextSurvey || hasNewBase
+        let (pruner, count) = (pruner, pruner.report.count)
+        let surveys = began >= nextSurvey || hasNewBase || count != pruned
+        pruned = count
         guard surveys || (writes && source != nil) else { return lookLater() }
         if source != nil { nextWrite = began + interval }
         if surveys { nextSurvey = began + interval * Self.intervalsPerSurvey }
@@ -210,8 +223,9 @@ final class LogArchive {
         let (shared, now, isCurrent) = (shared, WallClock.now() / 1000, node.whyNotCurrent == nil)
         let members = isCurrent && surveys ? node.members : nil
         // One segment and one command run at a time, so the queue has room.
-        _ = workers.submit(on: loop) {
-            shared.writer.withLock { writer in
+        _ = workers.submit(on: loop) { () -> Report in
+            pruner.makeRoom()
+            return shared.writer.withLock { writer in
                 if let members { writer.expireFolders(except: members, at: now) }
                 return Self.work(&writer, source, surveys: surveys, at: now)
             }

@@ -37,7 +37,7 @@ package enum BackupFile {
             do throws(ConfigurationError) {
                 try DurableFile.write("\(sha256)  \(name)\n", to: file + checksumEnd)
             } catch {
-                throw StorageError(.full, file: error.file, error.detail)
+                throw systemError(error.file, "writing")
             }
         }
         return (mark, sha256)

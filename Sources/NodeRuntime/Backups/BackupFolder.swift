@@ -47,8 +47,10 @@ struct BackupFolder: Sendable {
     /// The path of the backup of this time.
     func file(at time: Int64) -> String { path(time, Self.backupEnd) }
 
-    /// Makes a backup and returns its path.
-    func add(at time: Int64, stateFile: String, _ progress: BackupProgress) throws -> String {
+    /// Makes a backup and returns its path. `pruner` makes room for it.
+    func add(
+        at time: Int64, stateFile: String, pruner: BackupPruner, _ progress: BackupProgress
+    ) throws -> String {
         try FileManager.default.createDirectory(
             atPath: settings.directory, withIntermediateDirectories: true)
         let complete = Set(times(through: .max))
@@ -67,6 +69,7 @@ struct BackupFolder: Sendable {
                     + "away to start a new series")
         }
         let size = [stateFile, stateFile + "-wal"].compactMap(SnapshotFile.size(at:)).reduce(0, +)
+        pruner.makeRoom(for: size)
         if let free = DiskRoom.free(at: settings.directory), free < size + reserveBytes {
             throw StorageError(
                 .full, file: settings.directory,
@@ -74,8 +77,15 @@ struct BackupFolder: Sendable {
                     + "leave \(reserveBytes >> 20) MiB (limits.diskReserveMiB); free some space")
         }
         let file = path(time, Self.backupEnd)
-        _ = try BackupFile.make(of: dataDirectory, to: file, progress)
-        return file
+        // Only a failed write reveals a quota. Each further attempt follows a deletion.
+        while true {
+            do throws(StorageError) {
+                _ = try BackupFile.make(of: dataDirectory, to: file, progress)
+                return file
+            } catch {
+                guard error.kind == .full, pruner.deleteOldest() else { throw error }
+            }
+        }
     }
 
     /// Deletes the oldest backups beyond `backup.keep`, counting back from the one just made.
@@ -90,16 +100,33 @@ struct BackupFolder: Sendable {
             times.append(times.remove(at: 1))
         }
         for time in expired + times.dropFirst(settings.keep) {
-            let file = path(time, Self.backupEnd)
-            guard unlink(file) == 0 || errno == ENOENT else {
-                failure = StorageError(
-                    .inputOutput, file: file, "deleting: \(String(cString: strerror(errno)))")
-                continue
-            }
-            unlink(file + BackupFile.checksumEnd)
-            unlink(path(time, Self.doneEnd))
+            do throws(StorageError) { try delete(at: time) } catch { failure = error }
         }
         if let failure { throw failure }
+    }
+
+    /// Deletes a backup and the files that describe it.
+    func delete(at time: Int64) throws(StorageError) {
+        let file = path(time, Self.backupEnd)
+        guard unlink(file) == 0 || errno == ENOENT else { throw systemError(file, "deleting") }
+        unlink(file + BackupFile.checksumEnd)
+        unlink(path(time, Self.doneEnd))
+    }
+
+    /// The backups that a newer one replaces, oldest first. That is never true of the newest, nor
+    /// of the last one before a restore or a lost data directory.
+    func superseded(through now: Int64) -> [Int64] {
+        let times = times(through: now)
+        guard times.count > 1 else { return [] }
+        var newer: Set<Lineage> = []
+        let replaced = times.filter { time in
+            // An unreadable backup replaces none, and is of no use itself.
+            guard let lineage = try? Lineage(of: file(at: time)) else { return time != times[0] }
+            let isReplaced = lineage.source == 0 ? !newer.isEmpty : newer.contains(lineage)
+            newer.insert(lineage)
+            return isReplaced
+        }
+        return replaced.reversed()
     }
 
     /// The backups from before a restore or a lost data directory. No newer backup can be the base

@@ -31,7 +31,7 @@ final class ScheduledBackups {
     /// Whether the data directory had its `ArchiveSource` when the node started.
     private var hadSource = false
 
-    /// Nil unless backups are scheduled.
+    /// Nil if backups are turned off.
     init?(_ configuration: NodeConfiguration, loop: EventLoop, log: Log) throws(TransportError) {
         guard let settings = configuration.backup else { return nil }
         self.loop = loop
@@ -94,6 +94,9 @@ final class ScheduledBackups {
             help: "1 if a scheduled backup has succeeded and the next one is not overdue.")
         out.counter(
             "roundhouse_backup_failures_total", failures, help: "Scheduled backups that failed.")
+        out.counter(
+            "roundhouse_backup_pruned_total", archive.pruner.report.count,
+            help: "Old backups that were deleted early to free disk space.")
         archive.write(to: &out)
     }
 
@@ -130,17 +133,18 @@ final class ScheduledBackups {
     }
 
     private func run(at time: Int64, stateFile: String) {
-        let (folder, log, end) = (folder, log, end)
+        let (folder, log, end, pruner) = (folder, log, end, archive.pruner)
         // One backup runs at a time, so the queue is empty.
         _ = worker.submit(on: loop) { () -> Bool in
             do {
                 let progress = BackupProgress(isCancelled: { end.isGiven })
-                let file = try folder.add(at: time, stateFile: stateFile, progress)
+                let file = try folder.add(at: time, stateFile: stateFile, pruner: pruner, progress)
                 do {
                     try folder.rotate(newest: time)
                 } catch {
                     log.warning("failed to delete an old backup", ["reason": .text("\(error)")])
                 }
+                pruner.didMakeBackup()
                 log.info("backup complete", ["file": .text(file)])
                 return true
             } catch {

@@ -12,12 +12,15 @@ extension Node: BotContext, ClockContext, CompactionContext, DiskContext, Forget
 {
     var clockReport: ClockReport { replica.clockReport }
     var archiveLimit: LogIndex? { host.backups?.archive.cutLimit }
+    var pruner: BackupPruner? { host.pruner }
     var lacksWriters: Bool { health.lacksWriters }
     var retentionTime: LogTime? { replica.retentionTime }
     var isMember: Bool { replica.raft.configuration.contains(configuration.node) }
     var isRehearsal: Bool { host.isRehearsal }
     var updateReceiver: any UpdateReceiver { delegate }
     var members: [NodeID] { replica.status.configuration.members }
+
+    func hurryArchive() { host.backups?.archive.hurry() }
 
     func submit(_ command: Command, completion: @escaping (Answer) -> Void) {
         submit(command, key: nil, completion: completion)

@@ -51,7 +51,7 @@ final class StartupWatch {
 
     private var outlook: Outlook {
         switch host.stage {
-        case .loading: return .progressing
+        case .loading: return host.awaitsRoom ? .settled : .progressing
         case .recovering, .ended: return .settled
         case .serving(let node):
             let status = node.replica.status

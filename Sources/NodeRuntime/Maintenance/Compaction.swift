@@ -10,6 +10,8 @@ protocol CompactionContext: StoreContext {
     var snapshots: Snapshots! { get }
     /// The last entry that the log archive can do without; nil if it sets no limit.
     var archiveLimit: LogIndex? { get }
+    /// Has the log archive write its next segment now.
+    func hurryArchive()
     func logWasCut(through index: LogIndex, term: Term)
 }
 
@@ -81,7 +83,7 @@ final class Compaction: Job, @unchecked Sendable {  // other threads only carry 
 
     private func look() {
         guard !isUnderWay, isDue else { return }
-        if let limit = node.archiveLimit, limit <= node.logBase { return }
+        if let limit = node.archiveLimit, limit <= node.logBase { return node.hurryArchive() }
         // A journal that misses an entry loses everything before it.
         if max(node.logBase.rawValue, node.stores.keeper.copiedIndex) < expired.rawValue,
             waited < Self.journalLooks

@@ -36,12 +36,25 @@ struct RoomJudge {
     mutating func foundNone() { room = .full }
 }
 
+extension DiskReserve {
+    /// Like `fits`, but deletes superseded backups until the answer is yes. Takes its time.
+    func fits(spare: UInt64, pruning pruner: BackupPruner?) -> Bool {
+        while !fits(spare: spare) {
+            guard let pruner, pruner.sharesDataDisk, pruner.deleteOldest() else { return false }
+        }
+        return true
+    }
+}
+
 protocol DiskContext: StoreContext {
+    /// Nil if no backup may be deleted.
+    var pruner: BackupPruner? { get }
     func roomChanged(to room: Room)
 }
 
 /// Watches the disk of the data directory, from a thread where a look may take its time, and keeps
-/// the reserve: made while there is room, released when the disk is full. Loop's thread only.
+/// the reserve: made while there is room, released when the disk is full. Superseded backups go
+/// before the disk is judged. Loop's thread only.
 final class DiskWatch: Job, @unchecked Sendable {  // other threads only carry it to `loop.post`
     /// Between two looks.
     static let interval: Duration = .seconds(1)
@@ -53,6 +66,11 @@ final class DiskWatch: Job, @unchecked Sendable {  // other threads only carry i
     private var isLooking = false
     /// Told while a look was under way.
     private var foundNone = false
+    /// Whether space was refused although the file system reports enough, as under a quota. This
+    /// ends when the reserve fits again.
+    private var isOverQuota = false
+    /// The writers that are repeating a write for lack of space.
+    private var blockedWriters = 0
     /// Bytes that may still be written, without the reserve; nil while it can't be told.
     private(set) var free: UInt64?
     /// Bytes that the reserve holds.
@@ -72,6 +90,11 @@ final class DiskWatch: Job, @unchecked Sendable {  // other threads only carry i
     /// What an operator should know; nil while there is enough room.
     var text: String? {
         guard room != .ok else { return nil }
+        if isOverQuota {
+            return "the disk of \(node.stores.directory.path) is full (its quota is used up); "
+                + "raise the quota, or free up space until "
+                + "\(((judge.reserve + judge.margin) >> 20) + 1) MiB of it are available"
+        }
         let bytes = free.map { "\($0 >> 20) MiB free" } ?? "free space unknown"
         let what = room == .full ? "is full" : "is low on space"
         return "the disk of \(node.stores.directory.path) \(what) (\(bytes)); free up space until "
@@ -84,38 +107,50 @@ final class DiskWatch: Job, @unchecked Sendable {  // other threads only carry i
         node.every(DiskWatch.interval) { [self] in look() }
     }
 
-    /// A write found no room; it is tried again.
-    func foundNoRoom(_ error: StorageError) {
-        guard !node.isStopping else { return }
+    /// A write found no room and is tried again, or such a write has succeeded at last.
+    func writerChanged(isFull: Bool) {
+        blockedWriters += isFull ? 1 : -1
+        guard isFull, !node.isStopping else { return }
         node.metrics.count(.writesWithoutRoom)
         foundNone = true
         look()
     }
 
+    private struct Finding: Sendable {
+        var free: UInt64?
+        var held: UInt64
+        var isOverQuota: Bool
+    }
+
     private func look() {
         guard !isLooking else { return }
         isLooking = true
-        // The reserve goes before anything is judged: somebody waits for room.
-        let (reserve, path, isNeeded) = (reserve, node.stores.directory.path, foundNone)
-        let started = pool.submit(on: node.loop) { () -> (free: UInt64?, held: UInt64) in
-            if isNeeded { reserve.release() }
-            return (DiskRoom.free(at: path), reserve.held)
+        let (reserve, judge, path) = (reserve, judge, node.stores.directory.path)
+        let (pruner, wasRefused) = (node.pruner, foundNone || isOverQuota)
+        foundNone = false
+        let started = pool.submit(on: node.loop) { () -> Finding in
+            // The reserve goes before anything is judged: somebody waits for room.
+            if wasRefused { reserve.release() }
+            if let free = DiskRoom.free(at: path), free < judge.mark { pruner?.makeRoom() }
+            // On a disk that is really full, the test would take the writers' last space.
+            let seemsFree = (DiskRoom.free(at: path) ?? .max) >= judge.fullBelow + judge.margin
+            let isOverQuota =
+                wasRefused && seemsFree && !reserve.fits(spare: judge.margin, pruning: pruner)
+            return Finding(
+                free: DiskRoom.free(at: path), held: reserve.held, isOverQuota: isOverQuota)
         } completion: { [weak self] found in
-            self?.looked(found.free, held: found.held)
+            self?.looked(found)
         }
         if !started { isLooking = false }
     }
 
-    private func looked(_ free: UInt64?, held: UInt64) {
+    private func looked(_ found: Finding) {
         isLooking = false
         guard !node.isStopping else { return }
-        (self.free, self.held) = (free, held)
+        (free, held, isOverQuota) = (found.free, found.held, found.isOverQuota)
         let before = room
         if let free { judge.look(free + held) }
-        if foundNone {
-            foundNone = false
-            judge.foundNone()
-        }
+        if isOverQuota || blockedWriters > 0 { judge.foundNone() }
         if room != before { changed() }
         switch room {
         case .full where held > 0: release()
@@ -169,6 +204,7 @@ final class DiskWatch: Job, @unchecked Sendable {  // other threads only carry i
             held = reserve.size
             return saidNoReserve = false
         }
+        if error.kind == .full { foundNone = true }
         guard !saidNoReserve else { return }
         saidNoReserve = true
         node.log.warning("failed to create the disk reserve", ["reason": .text(error.description)])

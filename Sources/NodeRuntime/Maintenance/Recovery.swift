@@ -57,6 +57,7 @@ final class Recovery: CustomStringConvertible {
         taker.isNeeded = { [from] mark in mark.index >= from }
         taker.onReady = { [unowned self] header in host.install(header) }
         taker.onFailed = { [unowned self] _ in askLater() }
+        taker.onNoRoom = { [unowned self] in host.makeRoom(forSnapshot: $0, on: pool) }
         (self.pool, self.taker) = (pool, taker)
         if let listen = host.listenAddresses.peer { try peers.start(listen: listen) }
         peers.follow(plan)

@@ -129,6 +129,6 @@ extension Node {
     var storageNotes: [String] {
         let count = state.parkedUpdateCount
         let parked = count > 0 ? "parked updates that wait for a damaged session: \(count)" : nil
-        return [disk.text, repair.text, parked].compactMap(\.self)
+        return [disk.text, pruner?.report.text, repair.text, parked].compactMap(\.self)
     }
 }

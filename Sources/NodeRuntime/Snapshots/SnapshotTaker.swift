@@ -27,6 +27,8 @@ final class SnapshotTaker {
     var onReady: ((SnapshotHeader) -> Void)?
     /// A transfer ended without success; asked for as well as offered ones.
     var onFailed: ((String) -> Void)?
+    /// A snapshot of this size was refused for lack of disk space.
+    var onNoRoom: ((UInt64) -> Void)?
 
     /// What has come so far.
     private struct Partial {
@@ -144,6 +146,7 @@ final class SnapshotTaker {
             if let free = DiskRoom.free(at: directory),
                 free < reserve || free - reserve < header.size
             {
+                onNoRoom?(header.size)
                 return refuse(.noRoom, link)
             }
             do throws(StorageError) {

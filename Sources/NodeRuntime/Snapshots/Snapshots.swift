@@ -42,6 +42,7 @@ final class Snapshots: @unchecked Sendable {  // other threads only carry it to 
             directory: node.stores.directory.path, file: DataDirectory.incomingName,
             loop: node.loop, pool: pool,
             reserve: node.configuration.limits.diskReserveBytes, log: node.log)
+        taker.onNoRoom = { [unowned node] in node.host.makeRoom(forSnapshot: $0, on: pool) }
     }
 
     /// How many transfers from here are under way or in preparation.
@@ -182,6 +183,7 @@ final class Snapshots: @unchecked Sendable {  // other threads only carry it to 
             node.log.warning(
                 "not enough disk space to copy state.db",
                 ["free": .count(free), "needed": .count(needed)])
+            node.host.makeRoom(forSnapshot: size, on: pool)
             return made(nil)
         }
         let started = loop.now

@@ -50,6 +50,21 @@ public final class DiskReserve: Sendable {
         }
     }
 
+    /// Releases the reserve, and tests whether it would fit again with `spare` bytes left. Only
+    /// such an attempt reveals a quota, which `DiskRoom` does not see.
+    public func fits(spare: UInt64) -> Bool {
+        release()
+        defer { release() }
+        let descriptor = Glibc.open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
+        guard descriptor >= 0 else { return systemError(path, "creating").kind != .full }
+        defer { Glibc.close(descriptor) }
+        let (end, block) = (off_t(size + spare), [UInt8](repeating: 0, count: 4096))
+        var code = posix_fallocate(descriptor, 0, end)
+        // Some file systems charge for space only when it is written.
+        if code == 0, pwrite(descriptor, block, block.count, end) < 0 { code = errno }
+        return code != ENOSPC && code != EDQUOT
+    }
+
     /// Gives the room back.
     public func release() { unlink(path) }
 

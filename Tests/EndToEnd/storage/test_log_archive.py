@@ -30,6 +30,13 @@ def test_compaction_a_crash_and_a_shutdown_leave_no_gap(new_cluster, tmp_path):
     assert [session["messages"] for session in archive.desk.exported()] == before
 
 
+def test_compaction_does_not_wait_for_the_next_interval(new_cluster, tmp_path):
+    archive = Archive(new_cluster, tmp_path, backup={"archiveIntervalSeconds": 60}, **SHORT_LOG)
+    write_many(archive.desk, 200)
+    archive.until("a compaction", lambda: int(archive.node.status()["base"]) > 100, within=15)
+    assert metric(archive.node, GAPS) == 0
+
+
 def test_a_snapshot_leaves_a_gap_that_another_node_fills(new_cluster, tmp_path):
     archive = Archive(new_cluster, tmp_path / "backups", nodes=3, **SHORT_LOG)
     cluster = archive.cluster
@@ -186,8 +193,7 @@ def test_repeated_gaps_do_not_displace_the_oldest_backup(new_cluster, tmp_path):
 
 
 @pytest.mark.parametrize(("backup", "reason"), [
-    ({"archive": True}, "backup.directory"),
-    ({"directory": "b", "archiveCommand": ["true"]}, "runs only if"),
+    ({"archive": False, "offSiteFile": "offsite.env"}, "needs archive"),
     ({"directory": "b", "archive": True, "archiveCommand": []}, "{directory}"),
     ({"directory": "b", "archiveIntervalSeconds": 61}, "from 1 to 60"),
     ({"directory": "b", "archiveMaxAgeMinutes": 7}, "at least twice")])
