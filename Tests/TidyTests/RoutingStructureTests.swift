@@ -13,6 +13,8 @@ import Testing
     }
 
     static let dispatcher = "Features.swift"
+    /// It lists every command of the core and of the features.
+    static let commandList = "Command+CarryOver.swift"
     static let mostFilesNamingAFeature = 10
 
     /// Each feature's folder, its property in `Features`, and the words that name it.
@@ -66,9 +68,9 @@ import Testing
         }
     }
 
-    @Test("Routing has the core, the listed features, analysis and one file that connects them")
+    @Test("Routing has the core, the listed features, analysis and two files that connect them")
     func folders() {
-        let others = ["RoutingModel", "Core", "Analysis", Self.dispatcher]
+        let others = ["RoutingModel", "Core", "Analysis", Self.dispatcher, Self.commandList]
         #expect(Set(Self.parts.keys) == Set(Self.features.keys).union(others))
     }
 
@@ -120,7 +122,8 @@ import Testing
     @Test("The code of few files outside a feature names it", arguments: features.keys.sorted())
     func fewMentions(_ feature: String) throws {
         let stems = try #require(Self.features[feature]).words
-        let naming = outside(feature).filter { _, words in
+        let others = outside(feature).filter { !$0.file.path.hasSuffix(Self.commandList) }
+        let naming = others.filter { _, words in
             words.contains { word in
                 stems.contains { word.hasPrefix($0) || word.contains($0.capitalized) }
             }

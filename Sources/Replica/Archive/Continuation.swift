@@ -11,8 +11,8 @@ package struct Continuation {
     package private(set) var index: Int64
     /// The log time of the state that it continues.
     package let time: LogTime
-    /// The access that was revoked or replaced after that time, and what became of each change.
-    package internal(set) var accessChanges: [LaterAccess.Change] = []
+    /// What was withdrawn, narrowed or replaced after that time, and what became of each change.
+    package internal(set) var restrictions: [LaterRestrictions.Change] = []
     /// The customers whose unanswered requests it has given to the agents.
     package internal(set) var forwardedRequests: Set<Chat> = []
     /// The log time of the last entry.
@@ -72,5 +72,12 @@ package struct Continuation {
             if now >= end { return }
         }
         now = end
+    }
+}
+
+extension RoutingState {
+    /// The command that gives a customer's update to the team, and not to a bot program.
+    func reception(of update: InboundUpdate) -> Command {
+        hasBot(update.project) ? .bot(.receive(update, asks: nil)) : .update(update)
     }
 }

@@ -50,11 +50,10 @@ package struct LaterErasures {
         return Set(chats).count + requests.count - chats.count
     }
 
-    /// Takes a command that was not refused.
-    mutating func note(_ command: Command, at index: Int64) {
-        guard case .eraseCustomer(let user, let project, let by) = command.of(ErasureCommand.self)
-        else { return }
-        requests[ErasureID(index)] = Request(project: project, by: by, customer: .user(user))
+    /// Takes an erasure that was not refused.
+    mutating func note(_ chat: Chat, by: AgentID?, at index: Int64) {
+        requests[ErasureID(index)] = Request(
+            project: chat.project, by: by, customer: .user(chat.user))
     }
 
     /// Takes the rows that a command has changed.

@@ -5,7 +5,7 @@ import Wire
 package struct LaterHistory {
     /// What the operator can have undone instead of carried over.
     package struct Choices {
-        /// Whether erasures, unsubscribes and revoked access are carried over.
+        /// Whether erasures, unsubscribes and restrictions are carried over.
         package var erases = true, unsubscribes = true, revokes = true
 
         /// Carries everything over.
@@ -22,7 +22,7 @@ package struct LaterHistory {
     private let target: RoutingState
     private var handovers = LaterHandovers()
     private var requests: LaterRequests
-    private var access: LaterAccess
+    private var restrictions: LaterRestrictions
     private var conversations: LaterConversations
     private var events = LaterEvents()
     /// The last known set of each project, for the target's history and each later one. A later
@@ -41,14 +41,15 @@ package struct LaterHistory {
     /// Nothing has followed the state of this log index yet.
     package init(after state: ReplicatedState, at index: Int64) {
         target = state.routing
-        (access, conversations) = (LaterAccess(after: target), LaterConversations(after: index))
+        restrictions = LaterRestrictions(after: target)
+        conversations = LaterConversations(after: index)
         requests = LaterRequests(after: state.keyedAnswers)
         (deliveries, erasures) = (LaterDeliveries(after: target), LaterErasures(after: target))
     }
 
     /// Takes the command that a replay has just applied.
     package mutating func note(_ command: Command, _ outcome: Outcome, in replay: OfflineReplay) {
-        for row in replay.applied.rows where row.table == .unsubscribed {
+        for row in replay.applied.rows where Self.holdsUnsubscribes(row) {
             let (id, state) = (ProjectID(row.major), replay.state.routing)
             if let erasure = state.erasure(ErasureID(Int64(replay.index.rawValue))),
                 let user = erasure.user, let by = unsubscribed.last?[id]?[user]
@@ -79,10 +80,14 @@ package struct LaterHistory {
         var applied = Applied()
         let outcome = state.apply(command, at: index, time: time, into: &applied)
         noteEffects(of: command, outcome, applied.rows, in: state)
-        for row in applied.rows where row.table == .unsubscribed {
+        for row in applied.rows where Self.holdsUnsubscribes(row) {
             remember(ProjectID(row.major), in: state)
         }
         beforeGap = state
+    }
+
+    private static func holdsUnsubscribes(_ row: RowChange) -> Bool {
+        row.table == .unsubscribed || row.table == .erasedOptOuts
     }
 
     /// Beyond a gap, such a command would only make the state refuse the customers' next updates.
@@ -95,40 +100,38 @@ package struct LaterHistory {
     private mutating func noteEffects(
         of command: Command, _ outcome: Outcome, _ rows: [RowChange], in state: RoutingState
     ) {
-        conversations.note(rows, of: Self.update(in: command), in: state)
+        let update: InboundUpdate? =
+            if case .update(let update) = command.carryOver { update } else { nil }
+        conversations.note(rows, of: update, in: state)
         events.note(command, rows, in: state, target: target)
-        if outcome.isDone { access.note(command, rows, in: state) }
+        if outcome.isDone { restrictions.note(command, in: state) }
     }
 
     private mutating func note(_ command: Command, at index: Int64, in state: RoutingState?) {
         if case .through(_, let inner) = command { return note(inner, at: index, in: state) }
         if case .ifUnchanged(_, let inner) = command { return note(inner, at: index, in: state) }
-        if let update = Self.update(in: command) {
+        switch command.carryOver {
+        case .update(let update):
             if case .message = update.content { customerMessages += 1 }
-            return
-        }
-        if case .migrate(let project, let old, _) = command.of(ChatCommand.self),
-            let group = target.connectedChat(telegramID: old, in: project)
-        {
+        case .groupUpgrade(let project, let old):
+            guard let group = target.connectedChat(telegramID: old, in: project) else { return }
             upgrades[group.id] = upgrades[group.id] ?? command
+        case .erasure(let chat):
+            erasures.note(chat, by: command.actor, at: index)
+            restrictions.noteErasure(of: chat, in: state)
+        case .delivery:
+            deliveries.noteMessages(command, in: state)
+            requests.noteCalls(command, in: state)
+            if unsubscribed.count == 1 { deliveries.noteReports(command) }
+        // These are read from the rows and the state that the command leaves.
+        case .restriction, .withdrawal, .subscription: break
+        case .undone: break
         }
-        erasures.note(command, at: index)
-        deliveries.noteMessages(command, in: state)
-        requests.noteCalls(command, in: state)
-        if unsubscribed.count == 1 { deliveries.noteReports(command) }
-    }
-
-    private static func update(in command: Command) -> InboundUpdate? {
-        if case .update(let update) = command { return update }
-        if case .update(let update, _, _) = command.of(ProgramCommand.self) { return update }
-        if case .receive(let update, _) = command.of(BotCommand.self) { return update }
-        return nil
     }
 
     /// Takes the state at which a replay ends.
     package mutating func noteEnd(_ state: RoutingState) {
         beforeGap = state
-        access.note(state)
         for project in state.projects where project.lifecycle != .deleted {
             remember(project.id, in: state)
         }
@@ -141,8 +144,7 @@ package struct LaterHistory {
     package mutating func noteNewHistory() {
         deliveries.noteNewHistory()
         handovers.noteNewHistory()
-        if let beforeGap { access.note(beforeGap) }
-        access.noteNewHistory()
+        restrictions.noteNewHistory()
         beforeGap = nil
         unsubscribed.append([:])
     }
@@ -154,6 +156,7 @@ package struct LaterHistory {
         erasures.noteList(in: state)
         handovers.noteBackup(state)
         deliveries.noteProgress(in: state)
+        restrictions.noteBackup(state)
         noteEnd(state)
         beforeGap = nil
         let place = unsubscribed.count - 1
@@ -172,7 +175,27 @@ package struct LaterHistory {
     }
 
     /// How many customers unsubscribed and have not subscribed again.
-    package var unsubscribeCount: Int { Set(unsubscribes(missingIn: target).map(\.chat)).count }
+    package var unsubscribeCount: Int {
+        var erased: [ProjectID: Int] = [:]
+        for (project, customers) in unsubscribed.joined() {
+            let count = customers.erasedCount(missingIn: target.unsubscribedCustomers(of: project))
+            erased[project] = max(erased[project] ?? 0, count)
+        }
+        return Set(unsubscribes(missingIn: target).map(\.chat)).count + erased.values.reduce(0, +)
+    }
+
+    /// The erased customers who had unsubscribed are known only by their hashes.
+    private func carryErasedOptOuts(into history: inout Continuation) {
+        for sets in unsubscribed {
+            for (project, customers) in sets.sorted(by: { $0.key < $1.key })
+            where customers.hasErased {
+                if !history.state.level.has(.erasedOptOuts) {
+                    history.issue(.raiseLevel(to: .eighth))
+                }
+                history.state.keepErasedOptOuts(of: customers, in: project)
+            }
+        }
+    }
 
     private func unsubscribes(missingIn state: RoutingState) -> [(chat: Chat, by: Unsubscriber)] {
         var all: [(chat: Chat, by: Unsubscriber)] = []
@@ -202,7 +225,8 @@ package struct LaterHistory {
     /// not be forgotten. Its timers run until `end`, the log time at which the archive ends.
     package func continuation(
         at index: Int64, time: LogTime, end: LogTime, wall: LogTime, _ choices: Choices,
-        reading read: LaterErasures.Reader, resealing reseal: LaterAccess.Resealer
+        reading read: @escaping LaterErasures.Reader,
+        resealing reseal: @escaping LaterRestrictions.Resealer
     ) throws -> Continuation {
         var state = target
         for (project, id) in lastUpdateIDs.sorted(by: { $0.key < $1.key }) {
@@ -211,27 +235,31 @@ package struct LaterHistory {
         var history = Continuation(state, at: index, time: time, wall: wall)
         if target.level < .oldestServed { history.issue(.raiseLevel(to: .oldestServed)) }
         for (_, upgrade) in upgrades.sorted(by: { $0.key < $1.key }) { history.issue(upgrade) }
+        func restrict(_ stage: Grant.Stage) {
+            restrictions.carry(stage, into: &history, choices, reading: read, resealing: reseal)
+        }
+        restrict(.first)
         deliveries.carry(into: &history)
+        if choices.unsubscribes { carryErasedOptOuts(into: &history) }
         var handovers = self.handovers
         if choices.erases {
             try erasures.carry(into: &history, reading: read)
             handovers.forget(erasures.last(reading: read).mapValues(\.id))
         }
         handovers.carry(into: &history, reading: read)
-        // An erasure forgets an unsubscribe, which the customer may have repeated afterwards.
+        // An erasure removes an unsubscribed ID, which a later unsubscribe may have added again.
         let missing = unsubscribes(missingIn: history.state)
         for (chat, by) in missing + (choices.erases ? [] : erasedUnsubscribes)
         where choices.unsubscribes {
             history.state.unsubscribeAgain(chat, by: by)
         }
-        var access = self.access
-        if let beforeGap { access.note(beforeGap) }
-        access.carry(into: &history, revokes: choices.revokes, resealing: reseal)
         let beforeTimers = history.index
         if time < end { history.state.disconnectAgents() }
+        restrict(.afterErasures)
         history.issue(.advance)
         let unanswered = customers(reading: read).compactMap { UnansweredRequest(of: $0) }
         UnansweredRequest.carry(unanswered, into: &history, reading: read)
+        restrict(.afterRequests)
         history.runTimers(until: end)
         history.issue(.advance)
         events.dropRepetitions(in: &history, since: beforeTimers)

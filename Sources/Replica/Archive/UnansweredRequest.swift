@@ -9,7 +9,7 @@ package struct UnansweredRequest {
     private var messages: [LaterConversations.Event] = []
     /// When they last asked for a person, or the bot handed them over.
     private var handedOverAt: LogTime?
-    /// Who last lifted a block of the customer.
+    /// Who lifted the last block of the customer.
     private var unblockedBy: AgentID?
 
     /// Nil if the customer does not wait.
@@ -32,7 +32,7 @@ package struct UnansweredRequest {
                     !ids.contains(message(in: event)?.messageID ?? 0)
                 }
                 (messages, lastAnswered) = (messages.filter(isKept), lastAnswered.filter(isKept))
-            case .barred(let by, false): unblockedBy = by
+            case .barred(let by, let isBarred): unblockedBy = isBarred ? nil : by
             case .handover, .callback: handedOverAt = event.item.at
             case .outbound(let reply) where reply.agent != .automatic:
                 switch reply.state {
@@ -92,12 +92,14 @@ package struct UnansweredRequest {
         }
     }
 
-    /// The team has let the customer write since the target, so the request must get through.
+    /// The team has let the customer write since the target, so the request must get through, even
+    /// if the operator has the other changes of access undone.
     private func unblock(
         _ chat: Chat, in history: inout Continuation, reading read: LaterErasures.Reader
     ) {
+        guard let unblockedBy else { return }
         let administrators = history.state.agents.filter(\.isAdmin).map(\.id)
-        for agent in [unblockedBy].compactMap(\.self) + administrators
+        for agent in [unblockedBy] + administrators
         where history.state.isBarred(chat.user, of: chat.project) {
             let command = Command.bar(chat.user, of: chat.project, by: agent, false)
             _ = try? history.loadSessions(neededBy: command, reading: read)
@@ -135,7 +137,7 @@ package struct UnansweredRequest {
             (message.start, message.extras) = (nil, MessageExtras())
             (update.content, update.verdict) = (.message(message), nil)
         }
-        return state.hasBot(chat.project) ? .bot(.receive(update, asks: nil)) : .update(update)
+        return state.reception(of: update)
     }
 
     /// A correction counts as a further message. Nil for a reaction or a place that moves.

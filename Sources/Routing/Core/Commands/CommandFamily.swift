@@ -1,7 +1,7 @@
 import Wire
 
 /// The commands of one feature: an enum in the feature's folder, with everything that the log, the
-/// audit log, the journal and erasure need to know about them.
+/// audit log, the journal, erasure and a restore need to know about them.
 ///
 /// No requirement has a default, so that the author of a command makes each decision.
 protocol CommandFamily: Hashable, Sendable {
@@ -13,6 +13,8 @@ protocol CommandFamily: Hashable, Sendable {
     var traits: CommandTraits { get }
     /// The command without texts, names or secrets; `.advance` if it affects no routing decision.
     var forJournal: Command { get }
+    /// What a restore does about the command. Declare it in `Command+CarryOver.swift`.
+    var carryOver: CarryOver { get }
     /// The owners of the customer data in the command; empty if it has none.
     var customerTraces: [CustomerTrace] { get }
     /// The evicted sessions to restore first. If there are none, `traits.target` is restored.

@@ -128,6 +128,32 @@ extension RoutingState {
         draft.scalars.note(.twoFactorRequired)
     }
 
+    /// Withdraws a message that has not been sent. False if there is none.
+    package mutating func withdrawAgain(_ id: OutboxID) -> Bool {
+        guard let message = outgoing[id], message.state == .queued, !isOnItsWay(message) else {
+            return false
+        }
+        settle(id, .withdrawn)
+        return true
+    }
+
+    /// The people and places that a project's team has blocked, ascending.
+    package func blockedCustomers(of project: ProjectID) -> [TelegramID] {
+        roomSlots[project].map { rooms[$0].barred.ascending() } ?? []
+    }
+
+    /// Whether the team has blocked this very customer, and not only their group.
+    package func hasOwnBlock(_ chat: Chat) -> Bool {
+        roomSlots[chat.project].map { rooms[$0].barred.contains(chat.user) } ?? false
+    }
+
+    /// Adds or removes a customer's own block, and leaves that of their group as it is.
+    package mutating func setOwnBlock(_ isBlocked: Bool, of chat: Chat) {
+        guard let slot = roomSlots[chat.project], hasOwnBlock(chat) != isBlocked else { return }
+        setBlock(isBlocked, of: chat.user, in: slot)
+        if !isBlocked { releaseCustomer(chat) }
+    }
+
     /// A version from the lost history must not pass a later compare-and-set. The other versions
     /// that clients send are log indexes.
     private mutating func skipVersions() {

@@ -135,7 +135,7 @@ extension RoutingState {
         }
     }
 
-    mutating func replaceWebhook(of project: ProjectID, with webhook: ProgramWebhook?) {
+    package mutating func replaceWebhook(of project: ProjectID, with webhook: ProgramWebhook?) {
         changeProgram(of: project) { program in
             program.webhook = webhook
             (program.isPolling, program.takenThrough) = (false, 0)

@@ -42,7 +42,7 @@ extension RoutingState {
 
     /// Refresh tokens work only for the client that got them, so these sign-ins can no longer be
     /// checked.
-    private mutating func endCompanySignIns() {
+    mutating func endCompanySignIns() {
         for (id, known) in ssoIdentities {
             let kept = signIns(of: id).filter { !known.signIns.contains($0.id) }.map(\.id)
             for signIn in signIns(of: id) where !kept.contains(signIn.id) {

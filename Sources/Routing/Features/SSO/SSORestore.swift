@@ -23,6 +23,18 @@ extension RoutingState {
         return lost
     }
 
+    /// Replaces the provider, or (nil) turns company sign-in off, which needs passwords.
+    package mutating func replaceProviderAgain(with provider: SSOProvider?, claim: Text) {
+        var settings = ssoSettings
+        let old = settings.provider
+        if old?.issuer != provider?.issuer || old?.clientID != provider?.clientID {
+            endCompanySignIns()
+        }
+        (settings.provider, settings.claim) = (provider, claim)
+        if provider == nil { settings.allowsPasswords = true }
+        storeSSO(settings)
+    }
+
     /// False if company sign-in is off, or none of these accounts is an active administrator.
     package mutating func turnPasswordsOffAgain(except emergencyAdmins: [AgentID]) -> Bool {
         var settings = ssoSettings
