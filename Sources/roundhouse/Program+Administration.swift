@@ -33,7 +33,8 @@ extension Program {
                         + "as 2026-11-21T10:00Z or 2026-11-21T18:00:30+08:00, not \(until)")
             }
             let restore = ArchiveRestore(
-                paths: arguments.words, target: target, configuration: try configuration(arguments),
+                paths: arguments.words, target: target,
+                configuration: try Self.configuration(arguments),
                 flags: arguments.flags)
             return try Backup.reporting(restore.run)
         }
@@ -44,14 +45,15 @@ extension Program {
                     + "--until latest or --until TIME",
                 code: 74)
         }
-        let needingArchive = [
-            "accept-gaps", "undo-erasures", "undo-unsubscribes", "undo-revocations",
-        ]
-        if let flag = needingArchive.first(where: arguments.flags.contains) {
-            throw Arguments.Problem(description: "--\(flag) needs --until")
+        let (file, configuration) = (arguments.words[0], try Self.configuration(arguments))
+        if try ArchiveReplay.continues(file, for: configuration) {
+            let restore = ArchiveRestore(
+                paths: [file], target: .backup, configuration: configuration,
+                flags: arguments.flags)
+            return try Backup.reporting(restore.run)
         }
         return try Backup.restore(
-            arguments.words[0], try configuration(arguments),
+            file, configuration,
             isForced: arguments.flags.contains("force-new-cluster"),
             adoptsKey: arguments.flags.contains("adopt-key"),
             isRehearsal: arguments.flags.contains("rehearsal"))

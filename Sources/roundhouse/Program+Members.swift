@@ -80,6 +80,7 @@ extension Program {
         }
         let configuration = try source.read()
         guard !configuration.join.isEmpty else { throw usage }
+        try OutdatedData.refuse(configuration, from: source)
         return try Roundhouse.serve(configuration, source: source, makeDelegate: APIServer.init)
     }
 

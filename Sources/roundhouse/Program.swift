@@ -77,6 +77,7 @@ enum Program {
         let source = source(file: arguments.options["config"], options: arguments.options)
         var configuration = try source.read()
         configuration.allowsMissingFounders = arguments.flags.contains("allow-missing-founders")
+        try OutdatedData.refuse(configuration, from: source)
         return try Roundhouse.serve(configuration, source: source, makeDelegate: APIServer.init)
     }
 

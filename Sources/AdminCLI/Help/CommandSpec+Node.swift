@@ -139,7 +139,7 @@ extension CommandSpec {
                 Option("--undo-erasures", "Do not repeat the erasures after that time"),
                 Option("--undo-unsubscribes", "Do not repeat the unsubscribes after that time"),
                 Option(
-                    "--undo-revocations", "Give back the access that was revoked after that time"),
+                    "--undo-revocations", "Undo revoked access, blocks and disabled receivers too"),
             ], example: "restore backup.db --config node.json --force-new-cluster"),
         .init(
             "recover", "Make a stopped node the only member after quorum is lost for good",

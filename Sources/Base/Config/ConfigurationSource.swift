@@ -49,6 +49,12 @@ public struct ConfigurationSource: Sendable {
     /// Whether there is no file, variable or flag.
     public var isEmpty: Bool { file == nil && given.isEmpty }
 
+    /// The variables that give a command without these flags the same settings.
+    public var overrides: [(variable: String, value: String)] {
+        given.filter { $0.value.origin.hasPrefix("--") }.sorted { $0.key < $1.key }
+            .map { (SettingOverrides.variable(for: $0.key), $0.value.text) }
+    }
+
     /// Overrides a setting. `origin` names the variable, flag or argument in error messages.
     public mutating func set(_ path: String, _ text: String, origin: String) {
         // Made absolute here, or they would be relative to the file. `serverFilesDirectory` is a

@@ -33,24 +33,31 @@ struct ArchiveCatalog {
     private(set) var highestIndex = LogIndex.zero
     /// The histories that have a segment, or the name of one.
     private(set) var archivedHistories: Set<UInt64> = []
-    /// The files that were found only in the node's own backup directory.
+    /// The files that were found only beside a backup, or in the node's own backup directory.
     private(set) var unnamed: Set<String> = []
+    /// The directory of the backup that the operator chose.
+    private(set) var neighbourhood: String?
+    /// Whether the operator named a backup only to restore its state, and not to choose a node.
+    private let readsAllLineages: Bool
     private var found: Set<String> = []
     /// The files that cannot be used, and why.
     var problems: [String] = []
 
     /// Searches directories recursively. If one of the paths is a backup, only the files of its
-    /// lineage are used. `own` is the node's backup directory, which need not exist.
-    init(_ paths: [String], own: String?, cluster: String) throws {
+    /// lineage are used, unless `readsAllLineages` is set. `own` is the node's backup directory,
+    /// which need not exist.
+    init(_ paths: [String], own: String?, cluster: String, readsAllLineages: Bool) throws {
+        self.readsAllLineages = readsAllLineages
         var files: Set<SegmentFile> = []
         for path in paths { try search(path, cluster: cluster, &files) }
+        let named = found
+        if let chosen { searchBeside(chosen.path, cluster: cluster, &files) }
         if let own, access(own, R_OK) == 0 {
-            let named = found
             try search(own + "/.", cluster: cluster, &files)
-            unnamed = found.subtracting(named)
         } else if let own, errno != ENOENT {
             problems.append("\(own): cannot be read")
         }
+        unnamed = found.subtracting(named)
         highestIndex = (files.map(\.last) + bases.map(\.mark.index)).max() ?? .zero
         unverified = files
         let empty = EmptySeries.find(bases, files).filter { $0 != chosen?.lineage }
@@ -58,7 +65,7 @@ struct ArchiveCatalog {
             setAside(lineage, "started empty and never had a project")
         }
         files = unverified
-        if let own = chosen?.lineage {
+        if let own = chosen?.lineage, !readsAllLineages {
             excluded = bases.filter { $0.lineage != own }.map { ($0.path, $0.time) }
             for file in files where file.lineage != own {
                 excluded.append((file.path, LogTime(milliseconds: file.time * 1000)))
@@ -69,6 +76,14 @@ struct ArchiveCatalog {
         bases.sort { ($0.lineage.history, $0.mark.index) < ($1.lineage.history, $1.mark.index) }
         unverified = files
         archivedHistories = Set(files.map(\.lineage.history))
+    }
+
+    /// Whether any file goes beyond the backup that the operator chose.
+    var continuesChosen: Bool {
+        guard let chosen else { return false }
+        let start = (chosen.lineage.history, chosen.mark.index)
+        return unverified.contains { ($0.lineage.history, $0.last) > start }
+            || bases.contains { ($0.lineage.history, $0.mark.index) > start }
     }
 
     /// Leaves out the files of another cluster with the same name.
@@ -125,10 +140,13 @@ struct ArchiveCatalog {
             let span = [own[0].time.milliseconds, end].map { RFC3339.text(milliseconds: $0) }
             return "\n  \(newest.path) (from \(span[0]) to \(span[1]), through entry \(last))"
         }
+        let remedy =
+            readsAllLineages
+            ? ". The newest backup of each node is:"
+            : ", or add one of these backups to the command to use only its node's files:"
         return StorageError(
             .foreign, file: file,
-            "is not of the same history as \(other); move the wrong cluster's files away, or add "
-                + "one of these backups to the command to use only its node's files:"
+            "is not of the same history as \(other); move the wrong cluster's files away\(remedy)"
                 + choices.sorted().joined())
     }
 
@@ -150,14 +168,36 @@ struct ArchiveCatalog {
             found.insert(URL(fileURLWithPath: root).resolvingSymlinksInPath().path)
             return bases.append(base)
         }
+        take(list(URL(fileURLWithPath: root).resolvingSymlinksInPath().path), cluster, &files)
+    }
+
+    /// Takes only what a node writes, because a backup can lie in any directory, however large.
+    private mutating func searchBeside(
+        _ backup: String, cluster: String, _ files: inout Set<SegmentFile>
+    ) {
+        let folder = URL(fileURLWithPath: backup).resolvingSymlinksInPath()
+            .deletingLastPathComponent().path
+        neighbourhood = folder
+        // The caller warns if nothing is found.
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
+        for name in names.sorted()
+        where name.hasPrefix("archive-\(cluster)-node") || name.hasPrefix("backup-\(cluster)-node")
+        {
+            let path = URL(fileURLWithPath: "\(folder)/\(name)").resolvingSymlinksInPath().path
+            take(list(path), cluster, &files)
+        }
+    }
+
+    private mutating func take(
+        _ paths: [String], _ cluster: String, _ files: inout Set<SegmentFile>
+    ) {
         // A copy may have lost its folder's name; the digests then tell whose it is.
         func isFolder(_ name: Substring?) -> Bool {
             guard let name, name.hasPrefix("archive-"), name.contains("-node") else { return true }
             let prefix = "archive-\(cluster)-node"
             return name.hasPrefix(prefix) && UInt64(name.dropFirst(prefix.count)) != nil
         }
-        for path in list(URL(fileURLWithPath: root).resolvingSymlinksInPath().path)
-        where found.insert(path).inserted {
+        for path in paths where found.insert(path).inserted {
             let names = path.split(separator: "/")
             let (name, end) = (names.last ?? "", ArchiveWriter.newestEnd)
             if let file = SegmentFile(path: path) {

@@ -67,14 +67,14 @@ package final class ArchiveReplay {
     private var keys: Set<[UInt8]> = []
 
     /// Finds and loads the newest usable backup before the target. The node's own backup
-    /// directory is read as well, but only `paths` decide what is restored.
+    /// directory and the archive beside a named backup are read as well, but only `paths` decide
+    /// what is restored.
     package init(
         _ paths: [String], for configuration: NodeConfiguration, target: RestoreTarget,
         adoptsKey: Bool, _ progress: BackupProgress
     ) throws {
         let cluster = configuration.cluster
-        var catalog = try ArchiveCatalog(
-            paths, own: configuration.backup?.directory, cluster: "\(cluster)")
+        var catalog = try Self.catalog(paths, for: configuration, target)
         let named = catalog.bases.filter { !catalog.unnamed.contains($0.path) }
         let early = named.filter {
             target.includes($0.mark.index, at: $0.time, history: $0.lineage.history)
@@ -100,6 +100,25 @@ package final class ArchiveReplay {
         wanted = own.compactMap(\.wanted).max() ?? .zero
         (self.catalog, self.base, self.progress) = (catalog, base, progress)
         (restored, endTime) = (replay, base.time)
+    }
+
+    /// Whether the files beside a backup, or the node's own, tell anything about a later time.
+    package static func continues(_ backup: String, for configuration: NodeConfiguration) throws
+        -> Bool
+    {
+        // The restore of the backup alone explains why the file cannot be used.
+        guard (try? BaseBackup(path: backup))?.cluster == "\(configuration.cluster)" else {
+            return false
+        }
+        return try catalog([backup], for: configuration, .backup).continuesChosen
+    }
+
+    private static func catalog(
+        _ paths: [String], for configuration: NodeConfiguration, _ target: RestoreTarget
+    ) throws -> ArchiveCatalog {
+        try ArchiveCatalog(
+            paths, own: configuration.backup?.directory, cluster: "\(configuration.cluster)",
+            readsAllLineages: target == .backup)
     }
 
     /// The files that could not be used, and why.
@@ -128,6 +147,7 @@ package final class ArchiveReplay {
     package var reachesTarget: Bool {
         guard restored.index >= wanted else { return false }
         switch target {
+        case .backup: return true
         case .entry(let index): return restored.index == index
         case .time(let time):
             return unreachedHistory == nil
@@ -138,11 +158,14 @@ package final class ArchiveReplay {
         }
     }
 
-    /// Whether the node's own backup directory was not named, and goes beyond the restored entry.
-    package var continuesInOwnDirectory: Bool {
-        catalog.segments.contains {
-            $0.file.last > restored.index && catalog.unnamed.contains($0.file.path)
+    /// A directory that was not named, and whose segments go beyond the restored entry. `own` is
+    /// the node's backup directory.
+    package func furtherDirectory(own: String?) -> String? {
+        let further = catalog.segments.map(\.file).filter {
+            $0.last > restored.index && catalog.unnamed.contains($0.path)
         }
+        guard let path = further.last?.path else { return nil }
+        return catalog.neighbourhood.flatMap { path.hasPrefix($0 + "/archive-") ? $0 : nil } ?? own
     }
 
     /// The customers whose conversations went on after the restored entry, unless they are erased.
@@ -163,13 +186,18 @@ package final class ArchiveReplay {
         return try later.continuation(
             at: NewHistory.index(after: Int64(catalog.highestIndex.rawValue), at: wall),
             time: restored.meta.time, end: endTime, wall: wall, choices,
-            reading: { try evictions.read($0, after: base) }
+            reading: { [evictions, base] in try evictions.read($0, after: base) }
         ) { new, old, kind in
             let purpose: Secrets.Purpose =
                 switch kind {
                 case .botToken: .botToken
                 case .webhookSecret: .webhookSecret
                 case .twoFactor: .twoFactorSecret
+                case .hookSecret: .hookSecret
+                case .conversionSecret: .conversionSecret
+                case .translationKey: .translationKey
+                case .programWebhook: .programWebhook
+                case .clientSecret: .ssoSecret
                 }
             return secrets.open(new, for: purpose).map {
                 $0 == secrets.open(old, for: purpose) ? old : secrets.seal($0, for: purpose)

@@ -2,7 +2,7 @@ import Base
 import Raft
 import Routing
 
-/// The value of `restore --until`.
+/// The point to which `restore` goes back.
 package enum RestoreTarget: Equatable, Sendable {
     /// The last entry in the archive.
     case latest
@@ -10,8 +10,10 @@ package enum RestoreTarget: Equatable, Sendable {
     case time(LogTime)
     /// One entry, for a time that is ambiguous because log time was reset.
     case entry(LogIndex)
+    /// The state in the one backup that is named, without `--until`.
+    case backup
 
-    /// Nil for anything else, including a time without a zone.
+    /// Reads the value of `--until`. Nil for anything else, including a time without a zone.
     package init?(_ text: String) {
         // RFC 3339 requires the seconds.
         let withSeconds = "\(text.prefix(16)):00\(text.dropFirst(16))"
@@ -29,7 +31,7 @@ package enum RestoreTarget: Equatable, Sendable {
     /// Whether an entry or a backup of this history is not after the target.
     func includes(_ index: LogIndex, at time: LogTime?, history: UInt64) -> Bool {
         switch self {
-        case .latest: true
+        case .latest, .backup: true
         case .time(let limit): history <= limit.milliseconds && time.map { $0 <= limit } == true
         case .entry(let limit): index <= limit
         }

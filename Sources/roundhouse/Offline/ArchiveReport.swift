@@ -5,7 +5,7 @@ import Replica
 import Routing
 import Wire
 
-/// What `restore --until` prints about the archive.
+/// What `restore` prints about the archive.
 struct ArchiveReport {
     /// The fields that are shown of one audited change.
     private static let maxFields = 3
@@ -38,15 +38,15 @@ struct ArchiveReport {
         for warning in warnings { print("Warning: \(warning)\n") }
     }
 
-    /// Lists the access that was revoked after the target.
-    func show(_ changes: [LaterAccess.Change]) {
+    /// Lists what was withdrawn, narrowed or replaced after the target.
+    func show(_ changes: [LaterRestrictions.Change]) {
         var counts: [String: Int] = [:]
         let lines = changes.map { $0.text(in: replay.restored.state.routing) }.filter { line in
             counts[line, default: 0] += 1
             return counts[line] == 1
         }
         guard !lines.isEmpty else { return }
-        print("Access that was revoked or replaced after the restored entry:")
+        print("Changes of access and protection after the restored entry:")
         for line in lines {
             print("  \(line)\(counts[line] == 1 ? "" : " (\(counts[line]!) times)")")
         }
@@ -163,53 +163,5 @@ struct ArchiveReport {
                 + "in the gap are UNKNOWN,\n  and later unsubscribes can be incomplete."
         }
         return text + "\n  Their erasures and unsubscribes are taken from \(backup)."
-    }
-}
-
-extension LaterAccess.Change {
-    /// One line for the operator, which is safe to print.
-    func text(in state: RoutingState) -> String {
-        func account(_ id: AgentID) -> String {
-            state.agent(id)?.login.string.debugDescription ?? "agent \(id)"
-        }
-        func project(_ id: ProjectID) -> String {
-            "project \(state.project(id)?.settings.name.string.debugDescription ?? "\(id)")"
-        }
-        func token(_ id: APITokenID) -> String {
-            state.apiToken(id)?.name.string.debugDescription ?? "\(id)"
-        }
-        let permissions = lost.isEmpty ? "membership" : lost.auditWords.joined(separator: ", ")
-        let change =
-            switch grant {
-            case .account(let id): "\(account(id)) was deactivated"
-            case .administration(let id): "\(account(id)) ceased to be an administrator"
-            case .membership(let id, let place):
-                "\(account(id)) lost \(permissions) in \(project(place))"
-            case .password(let id): "the password of \(account(id)) was changed"
-            case .twoFactor(let id): "the second factor of \(account(id)) was changed"
-            case .companyAccount(let id): "the company account of \(account(id)) was unlinked"
-            case .signIn(let id, _): "a sign-in of \(account(id)) ended"
-            case .pushDevice(let id, _): "a push device of \(account(id)) was removed"
-            case .token(let id):
-                "the API token \(token(id)) was revoked"
-            case .accessRule(let value, let place):
-                "the access rule for \(value.string.debugDescription) lost \(permissions) in "
-                    + project(place)
-            case .passwords: "passwords were limited to emergency administrators"
-            case .optionalTwoFactor: "two-factor sign-in became required"
-            case .admission(let login):
-                "the newer account \(login.string.debugDescription) was deactivated"
-            case .bot(let id): "the bot token or webhook secret of \(project(id)) was replaced"
-            }
-        return switch result {
-        case .carried: "\(change): carried over"
-        case .undone: "\(change): UNDONE"
-        case .wouldLockOut:
-            "\(change): UNDONE, because no administrator could sign in otherwise. Repeat the "
-                + "change once another one can"
-        case .lacksKey:
-            "\(change): UNDONE, because the key file lacks the later cluster key. Add that key to "
-                + "the file before you restore, or repeat the change afterwards"
-        }
     }
 }

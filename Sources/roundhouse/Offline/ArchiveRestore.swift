@@ -7,7 +7,7 @@ import Replica
 import Routing
 import Storage
 
-/// `roundhouse restore --until`: a base backup plus the log archive.
+/// `roundhouse restore` of a base backup, with the log archive that continues it.
 struct ArchiveRestore {
     let paths: [String]
     let target: RestoreTarget
@@ -27,7 +27,9 @@ struct ArchiveRestore {
     /// Returns the exit code: 0 if it restored, and 75 after a dry run.
     func run() throws -> Int32 {
         let isDryRun = !isRehearsal && !flags.contains("force-new-cluster")
-        if !isDryRun { try Backup.refuseData(configuration.dataDirectory) }
+        // A rehearsal must not replace production's data.
+        let replacesData = !isDryRun && !isRehearsal && ArchiveLead(configuration) != nil
+        if !isDryRun, !replacesData { try Backup.refuseData(configuration.dataDirectory) }
         let line = ProgressLine()
         defer { line.clear() }
         let progress = BackupProgress(report: { line.show($0, $1, of: $2) })
@@ -43,6 +45,7 @@ struct ArchiveRestore {
         umask(0o077)
         let directory = try DataDirectory.open(configuration.dataDirectory)
         var verdict: RestoreVerdict?
+        var replaced: String?
         let history = try NewHistoryFile(
             replay, in: directory, identity: Stores.identity(configuration), progress: progress
         ) {
@@ -52,9 +55,10 @@ struct ArchiveRestore {
                 found.show(.refused)
                 throw Roundhouse.StartFailure(
                     description: "the archive has gaps, so nothing was restored; add another "
-                        + "node's directory, or repeat the command with --accept-gaps",
+                        + "node's files, or repeat the command with --accept-gaps",
                     code: 74)
             }
+            if replacesData { replaced = try OutdatedData.setAside(in: directory) }
             try RehearsalMark.set(isRehearsal, in: directory.path)
             try KeyEvidence.record(found.secrets, in: directory)
             try found.undone.write()
@@ -66,6 +70,9 @@ struct ArchiveRestore {
             history, in: directory, configuration, try members(replay), isRehearsal: isRehearsal,
             knowsRecipients: !replay.later.deliveries.hasGap && choices.unsubscribes)
         verdict?.show(.done)
+        if let replaced {
+            print("  Delete \(replaced), which holds the older copy's personal data.")
+        }
         return 0
     }
 
@@ -92,7 +99,10 @@ struct ArchiveRestore {
             ? try evidence.replacement(keyFile: keyFile)
             : try evidence.verifiedSecrets(keyFile: keyFile)
         let history = try replay.continuation(choices, secrets: secrets)
-        report.show(history.accessChanges)
+        // The opt-outs of erased customers can raise the level.
+        try BackupFile.check(
+            history.state.level, of: replay.base.path, newest: configuration.newestLevel)
+        report.show(history.restrictions)
         print(isRehearsal ? Backup.rehearsalNotes : consequences)
         if adoptsKey, !evidence.proves(secrets) {
             KeyAdoption.report(evidence, secrets, keyFile: keyFile)
@@ -108,7 +118,7 @@ struct ArchiveRestore {
         only member. Consequences:
           - All other changes after the restored entry are undone.
           - Nothing is known about the time after the archive ends. Its erasures, unsubscribes and
-            revoked access are forgotten, and its messages and webhook events can be sent again.
+            restrictions are forgotten, and its messages and webhook events can be sent again.
           - An erasure that found no customer left no entry, so repeat such requests.
           - New IDs start far above the lost ones, and every unfinished broadcast is held.
         \(Backup.productionNotes)

@@ -132,6 +132,8 @@ public enum Backup {
         return evidence.proves(try evidence.verifiedSecrets(keyFile: configuration.clusterKeyFile))
     }
 
+    /// Restores a backup that no archive continues; see `ArchiveRestore` for the others.
+    ///
     /// Tells what a copy has and what its restoration loses; with `isForced` it makes the data
     /// directory of this configuration out of it. Gives the exit code: 0 done, 75 when it was only
     /// told. Another cluster key than the backup's is refused unless `adoptsKey` is set. A
@@ -161,11 +163,7 @@ public enum Backup {
             if adoptsKey, !evidence.proves(secrets) {
                 KeyAdoption.report(evidence, secrets, keyFile: keyFile)
             }
-            if let own = configuration.backup, own.archive, access(own.directory, F_OK) == 0 {
-                print(
-                    "Warning: without --until, the log archive is not read, so later erasures and "
-                        + "revoked access are undone.")
-            }
+            print(withoutArchiveNote)
             guard isForced || isRehearsal else {
                 print(dryRunNote)
                 return 75
@@ -281,6 +279,12 @@ public enum Backup {
     static let dryRunNote =
         "Nothing was changed. To restore, make sure that no node of the old cluster will ever run "
         + "again, then repeat the command with --force-new-cluster."
+
+    private static let withoutArchiveNote = """
+        Warning: no log archive continues this backup, either beside it or in backup.directory.
+        Any later erasures, unsubscribes, blocks and revoked access are therefore undone. If you
+        have the archive, put its folder beside the backup.
+        """
 
     static let productionNotes = """
           - No node of the old cluster may ever start again with its old files. That would

@@ -5,7 +5,7 @@ import Replica
 import Routing
 import Wire
 
-/// The last lines of `restore --until`: whether the target was reached, and what is left to do.
+/// The last lines of a restore: whether the target was reached, and what is left to do.
 struct RestoreVerdict {
     /// How the command ends.
     enum Ending { case dryRun, refused, done }
@@ -35,10 +35,16 @@ struct RestoreVerdict {
 
     private var results: [String] {
         var lines: [String] = []
-        if replay.continuesInOwnDirectory, !replay.reachesTarget || replay.target == .latest {
+        let further = replay.furtherDirectory(own: configuration.backup?.directory)
+        if replay.target == .backup {
+            lines.append("Requests and erasures are carried over until \(replay.endTime.text).")
+            if let further {
+                lines.append("To lose nothing, restore \(further) with --until latest instead.")
+            }
+        } else if let further, !replay.reachesTarget || replay.target == .latest {
             lines.append(
-                "This node's archive goes further. To restore from it, add "
-                    + "\(configuration.backup?.directory ?? "") to the command.")
+                "This node's archive goes further. To restore from it, add \(further) to the "
+                    + "command.")
         } else if !replay.reachesTarget || replay.target == .latest {
             lines.append("If the cluster did anything after that, add another node's directory.")
         } else {
@@ -57,12 +63,12 @@ struct RestoreVerdict {
                     + "\(count(undone.outcomes, "outcome")) such as sales, and "
                     + "\(count(replay.changesAfter.count, "audited change")).")
         }
-        let (changes, forwarded) = (undone.history.accessChanges, undone.history.forwardedRequests)
+        let (changes, forwarded) = (undone.history.restrictions, undone.history.forwardedRequests)
         let carried = changes.count { $0.result == .carried }
         if carried + forwarded.count > 0 {
             lines.append(
                 "Carried over: \(count(forwarded.count, "unanswered request")), for the agents, "
-                    + "and \(count(carried, "change")) of access.")
+                    + "and \(count(carried, "change")) of access and protection.")
         }
         if undone.unanswered > forwarded.count {
             lines.append(
@@ -70,8 +76,11 @@ struct RestoreVerdict {
                     + "the agents, because the project or chat was not in use at the target.")
         }
         let requested = changes.count { $0.result == .undone }
-        if requested > 0 { lines.append("UNDONE: \(count(requested, "change")) of access.") }
-        for change in changes where [.wouldLockOut, .lacksKey].contains(change.result) {
+        if requested > 0 {
+            lines.append("UNDONE: \(count(requested, "change")) of access and protection.")
+        }
+        for change in changes
+        where [.wouldLockOut, .lacksKey, .destructive].contains(change.result) {
             lines.append("Attention: \(change.text(in: state)).")
         }
         if warnings > 0 { lines.append("Read the \(count(warnings, "warning")) above.") }

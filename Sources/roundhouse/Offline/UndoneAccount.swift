@@ -6,7 +6,7 @@ import Replica
 import Routing
 import Wire
 
-/// The file in which `restore --until` lists all that it undoes, for the operator to go through.
+/// The file in which `restore` lists all that it undoes, for the operator to go through.
 struct UndoneAccount {
     let replay: ArchiveReplay
     let history: Continuation

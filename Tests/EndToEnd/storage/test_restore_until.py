@@ -78,7 +78,7 @@ def test_a_retention_mistake_is_undone(archive):
         archive.served_customer()
     target = archive.moment()
     before = archive.desk.exported()
-    archive.admin.put(archive.project, {"sessionRetentionSeconds": 7})
+    archive.admin.put(archive.project, {"sessionRetentionSeconds": 7, "confirm": True})
     archive.until("the sessions are deleted", lambda: not archive.desk.exported())
     lost = [archive.desk.session_of(archive.served_customer())["id"] for _ in range(3)]
     archive.destroy()
@@ -117,7 +117,7 @@ def test_later_erasures_unsubscribes_and_sends_are_carried_over(archive, flags):
     for flag in (True, False):
         unsubscribe(archive, returned, flag)
     output = archive.restore(target, *flags)
-    assert "erasures: 2 " in output and "unsubscribes: 1 " in output and "uncertain: 1 " in output
+    assert "erasures: 2 " in output and "unsubscribes: 2 " in output and "uncertain: 1 " in output
     wait_erased(archive)
     is_back = "--undo-erasures" in flags
     assert is_known(archive, erased) == is_back
