@@ -118,6 +118,8 @@ extension API {
         package var botUsername: String?
         package var token: String?
         package var webhookSecret: String?
+        /// Whether a shorter retention period may delete stored data.
+        package var confirm: Bool?
         var changes: SettingChanges
 
         package init(from decoder: any Decoder) throws {
@@ -129,12 +131,16 @@ extension API {
             }
             webhookSecret = try fields.decodeIfPresent(String.self, forKey: "webhookSecret")?
                 .unpadded
+            confirm = try fields.decodeIfPresent(Bool.self, forKey: "confirm")
             changes = try SettingChanges(ProjectSettings.fields, in: fields)
         }
 
         package func apply(to settings: inout ProjectSettings, secrets: Keyring) throws(Problem) {
             if name != nil { settings.name = try checked(name, "name", 1...100) }
-            if let botUsername { settings.botUsername = try checkedUsername(botUsername) }
+            // Telegram has a few usernames that are shorter than any that a request may give.
+            if let botUsername, botUsername.isEmpty || Text(botUsername) != settings.botUsername {
+                settings.botUsername = try checkedUsername(botUsername)
+            }
             if let token {
                 guard BotToken.isValid(Text(token)) else {
                     throw .invalidField(
@@ -158,7 +164,7 @@ extension API {
 
     /// A place in a project's list.
     package struct MemberBody: Decodable {
-        var agent: String
+        var agent: AgentReference
         var permissions: [String]
         var inScope: Bool?
         /// Absent: those that the member has.
@@ -167,7 +173,7 @@ extension API {
         var weight: Int?
 
         func member(before: Project) throws(Problem) -> Member {
-            let id: AgentID = try API.checkedID(agent, "agent", "must be an agent ID.")
+            let id: AgentID = try API.checkedID(agent.id, "agent", "must be an agent ID.")
             guard let permissions = Permissions(words: permissions) else {
                 throw .invalidField(
                     "permissions", .choice,

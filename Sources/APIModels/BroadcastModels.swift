@@ -7,8 +7,6 @@ extension API {
     package struct BroadcastBody: Sendable {
         var name, audience, segmentId, fileAs: String?
         var filter: FilterBody?
-        /// The first member of `filter` that is not a condition.
-        var unknownCondition: String?
         var text, unsubscribeLabel: LocalizedText?
         var formatting: Formatting?
         var buttons: [MenuBody.Button]?
@@ -211,13 +209,6 @@ extension API.BroadcastBody: Decodable {
         (text, unsubscribeLabel) = (try read(.text), try read(.unsubscribeLabel))
         (buttons, formatting) = (try read(.buttons), try read(.formatting))
         (audience, filter) = (try read(.audience), try read(.filter))
-        if filter != nil {
-            unknownCondition = try fields.nestedContainer(keyedBy: FieldKey.self, forKey: .filter)
-                .allKeys.map(\.stringValue).filter {
-                    API.FilterBody.CodingKeys(rawValue: $0) == nil
-                }
-                .min()
-        }
         (fileId, startAt) = (try removable(.fileId), try removable(.startAt))
     }
 
@@ -281,10 +272,6 @@ extension API.BroadcastBody: Decodable {
             }
             return (chosen, nil)
         case .filter:
-            if let unknownCondition {
-                throw .invalidField(
-                    "filter.\(unknownCondition.prefix(40))", .unknown, "is not a condition.")
-            }
             guard let chosen = try API.within("filter", filter?.checked()) ?? old?.filter,
                 chosen != CustomerFilter()
             else {

@@ -73,6 +73,8 @@ extension API {
         }
         var fields: [CustomerFieldBody]?
         var tags: [Tag]?
+        /// Whether the change may delete customers' values.
+        package var confirm: Bool?
 
         /// The schema that a project is to have.
         package func schema(of project: ProjectID, in state: RoutingState) throws(Problem)

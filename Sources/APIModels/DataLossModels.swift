@@ -38,6 +38,8 @@ extension API {
 
     /// The stored data that those settings would delete.
     package struct DataLoss: Encodable {
+        private static let maxNamedRemovals = 10
+
         struct Removal: Encodable {
             var kind: String
             var name: String
@@ -67,5 +69,44 @@ extension API {
             self.sessions = sessions
             self.clicks = clicks
         }
+
+        /// The refusal of an unconfirmed change to these settings; nil if it deletes nothing.
+        package func problem(under settings: ProjectSettings) -> Problem? {
+            var losses: [String] = []
+            if sessions > 0 {
+                let seconds = (settings.sessionRetentionMilliseconds ?? 0) / 1000
+                losses.append(
+                    "\(counted(sessions, "session")), because sessionRetentionSeconds keeps "
+                        + "completed sessions for only \(counted(seconds, "second"))")
+            }
+            if clicks > 0 {
+                let days = Int64(settings.clickRetentionDays)
+                losses.append(
+                    "\(counted(clicks, "click")), because clickRetentionDays keeps clicks for "
+                        + "only \(counted(days, "day"))")
+            }
+            let used = removals.filter { $0.customers > 0 }
+            for removal in used.prefix(Self.maxNamedRemovals) {
+                let choice = removal.choice.map { "\($0) of the field " } ?? ""
+                let amount = counted(removal.customers, "value")
+                losses.append("\(amount) of the customer \(removal.kind) \(choice)\(removal.name)")
+            }
+            if used.count > Self.maxNamedRemovals { losses.append("further values") }
+            return losses.isEmpty ? nil : Problem.deletes(losses.joined(separator: "; "))
+        }
     }
+}
+
+extension Problem {
+    /// A change that would delete stored data, and lacks `"confirm": true`.
+    package static func deletes(_ data: String) -> Problem {
+        needsConfirmation(
+            "This change permanently deletes \(data).",
+            hint: "Correct the request, or repeat it with \"confirm\": true (`project set "
+                + "--confirm` or `import --allow-data-loss` on the command line).")
+    }
+}
+
+private func counted(_ count: Int64, _ noun: String) -> String {
+    "\(count) \(noun)\(count == 1 ? "" : "s")"
 }

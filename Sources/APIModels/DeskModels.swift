@@ -204,6 +204,8 @@ extension API {
         var outOfHours: String?
         var translations: Translations?
         var formatting: DeskFormatting?
+        /// Whether the change may drop a canned reply with its files.
+        var confirm: Bool?
 
         package func apply(to book: inout DeskBook, canUse: (StoredFileID) -> Bool) throws(Problem)
         {
@@ -227,6 +229,12 @@ extension API {
                     throw .invalid(
                         "Two canned replies have the name \(name).", .unique,
                         field: "cannedReplies[\(place)].name")
+                }
+                let kept = Set(book.canned.flatMap(\.files))
+                let lost = old.filter { !names.contains($0.name) && !kept.isSuperset(of: $0.files) }
+                if let reply = lost.first, confirm != true {
+                    let others = lost.count > 1 ? " and of \(lost.count - 1) more" : ""
+                    throw .deletes("the files of the canned reply \(reply.name)\(others)")
                 }
             }
             func message(_ typed: String?, _ field: String) throws(Problem) -> Text? {

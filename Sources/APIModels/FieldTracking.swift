@@ -12,19 +12,25 @@ final class FieldLog: @unchecked Sendable {
     final class Object {
         let path: String
         let present: [String]
+        /// The type that the object is decoded as; nil for a nested container.
+        let type: Any.Type?
         var asked: Set<String> = []
 
-        init(path: String, present: [String]) { (self.path, self.present) = (path, present) }
+        init(path: String, present: [String], type: Any.Type?) {
+            (self.path, self.present, self.type) = (path, present, type)
+        }
     }
 
     /// In the order of decoding.
     private(set) var objects: [Object] = []
     private var byPath: [String: Object] = [:]
 
-    fileprivate func object(for container: KeyedDecodingContainer<FieldKey>) -> Object {
+    fileprivate func object(for container: KeyedDecodingContainer<FieldKey>, as type: Any.Type?)
+        -> Object
+    {
         let path = FieldLog.path(container.codingPath)
         if let known = byPath[path] { return known }
-        let object = Object(path: path, present: container.allKeys.map(\.stringValue))
+        let object = Object(path: path, present: container.allKeys.map(\.stringValue), type: type)
         objects.append(object)
         byPath[path] = object
         return object
@@ -73,13 +79,14 @@ struct Tracked<Value: Decodable>: Decodable {
             }
             return
         }
-        value = try Value(from: TrackingDecoder(base: decoder, log: log))
+        value = try Value(from: TrackingDecoder(base: decoder, log: log, type: Value.self))
     }
 }
 
 private struct TrackingDecoder: Decoder, SingleValueDecodingContainer {
     let base: any Decoder
     let log: FieldLog
+    var type: Any.Type?
 
     var codingPath: [any CodingKey] { base.codingPath }
     var userInfo: [CodingUserInfoKey: Any] { base.userInfo }
@@ -87,7 +94,7 @@ private struct TrackingDecoder: Decoder, SingleValueDecodingContainer {
     func container<Key: CodingKey>(keyedBy: Key.Type) throws -> KeyedDecodingContainer<Key> {
         let fields = try base.container(keyedBy: FieldKey.self)
         return KeyedDecodingContainer(
-            TrackingFields<Key>(base: fields, log: log, object: log.object(for: fields)))
+            TrackingFields<Key>(base: fields, log: log, object: log.object(for: fields, as: type)))
     }
     func unkeyedContainer() throws -> any UnkeyedDecodingContainer {
         TrackingElements(base: try base.unkeyedContainer(), log: log)

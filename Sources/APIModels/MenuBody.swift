@@ -146,7 +146,7 @@ extension API.MenuBody.Step: Codable {
         }
     }
 
-    /// The fields of other types are not read, so the response names them as unknown.
+    /// The fields of other types are not read, so they are refused as unknown.
     init(from decoder: any Decoder) throws {
         let fields = try decoder.container(keyedBy: CodingKeys.self)
         func read<Value: Decodable>(_ key: CodingKeys) throws -> Value? {

@@ -658,7 +658,12 @@ package enum API {
         package var original: Original?
     }
     /// A change that carries the version it saw.
-    package struct Versioned: Decodable { package var version: Int64? }
+    package struct Versioned: Decodable {
+        package var version: Int64?
+        /// The log index that its caller has read. Only an action that would bury a customer's
+        /// message checks it.
+        package var seen: String?
+    }
     /// `POST .../transfer`.
     package struct Transfer: Decodable {
         package var version: Int64?

@@ -137,6 +137,13 @@ package struct Problem: Error, Encodable {
         detail: "This endpoint accepts only application/json.",
         hint: "Send Content-Type: application/json.")
 
+    /// A request that must be repeated with a confirmation.
+    package static func needsConfirmation(_ detail: String, hint: String) -> Problem {
+        Problem(
+            422, "needs_confirmation", "Confirmation required",
+            detail: "\(detail) Nothing was changed.", hint: hint)
+    }
+
     package static let notRaw = Problem(
         415, "not_raw", "Unsupported content type",
         detail: "This endpoint accepts the raw bytes of a file, not a form upload.",
@@ -148,35 +155,28 @@ extension JSON {
     /// decoder grows with their number. The largest such request, a link, has about 1,300.
     static let maxValues = 4096
 
-    /// A value of a body; the problem names the field.
+    /// A value of a body. The problem names the field that is invalid or unknown.
     package static func decode<Value: Decodable>(
         _ type: Value.Type, from body: [UInt8], maxValues: Int = JSON.maxValues
     ) throws(Problem) -> Value {
-        try decodeTracking(type, from: body, maxValues: maxValues).value
-    }
-
-    /// The same, with the fields that the type did not read.
-    package static func decodeTracking<Value: Decodable>(
-        _ type: Value.Type, from body: [UInt8], maxValues: Int = JSON.maxValues
-    ) throws(Problem) -> (value: Value, unknown: UnknownFields) {
         guard body.count <= maxValues || countValues(in: body) <= maxValues else {
             throw .invalid(
                 "The body has more than \(maxValues) JSON values.", .count,
                 hint: "Send shorter lists and omit unknown fields.")
         }
-        if let value = FlatDecoder.decode(type, from: body) {
-            return (value, UnknownFields(ignored: []))
-        }
+        if let value = FlatDecoder.decode(type, from: body) { return value }
         let (decoder, log) = (JSONDecoder(), FieldLog())
         decoder.userInfo[FieldLog.key] = log
+        let value: Value
         do {
-            let value = try decoder.decode(Tracked<Value>.self, from: Data(body)).value
-            return (value, UnknownFields(log))
+            value = try decoder.decode(Tracked<Value>.self, from: Data(body)).value
         } catch let error as DecodingError {
             throw problem(error, log)
         } catch {
             throw Problem.invalid("The body is not valid JSON.", .format)
         }
+        if let problem = Problem.unknownFields(in: log) { throw problem }
+        return value
     }
 
     /// About the number of values, from the commas and opening brackets outside strings.

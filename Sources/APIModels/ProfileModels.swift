@@ -126,7 +126,7 @@ extension API {
         var addTags: [String]?
         var removeTags: [String]?
         /// An agent's ID; empty clears it.
-        var dedicatedAgent: String?
+        var dedicatedAgent: AgentReference?
 
         /// The change in terms of a schema's numbers.
         package func change(in schema: CustomerSchema) throws(Problem) -> ProfileChange {
@@ -135,7 +135,7 @@ extension API {
                     "tags", .conflict, "cannot be combined with addTags or removeTags.")
             }
             var change = ProfileChange()
-            if let id = dedicatedAgent {
+            if let id = dedicatedAgent?.id {
                 let predicate = "must be an agent ID or an empty string."
                 change.dedicatedAgent =
                     id.isEmpty ? .nobody : .agent(try checkedID(id, "dedicatedAgent", predicate))

@@ -11,11 +11,6 @@ extension API {
             var value: FieldValue?
         }
 
-        enum CodingKeys: String, CodingKey {
-            case tags, withoutTags, fields, outcomes, language, link
-            case activeWithinDays, inactiveForDays, dedicatedAgent
-        }
-
         var tags: [String]?
         var withoutTags: [String]?
         var fields: [Condition]?

@@ -23,14 +23,8 @@ extension API {
         }
     }
 
-    /// A stored file in a request. It has the view's fields, so that a client can send back what
-    /// it has read, but only `id` counts.
+    /// A stored file in a request.
     struct StoredFileReference: Decodable {
         var id: String
-        var name: String?
-        var mimeType: String?
-        var size: Int64?
-        var url: String?
-        var expiresAt: String?
     }
 }

@@ -1,56 +1,60 @@
 import Base
-import HTTP
 import Wire
 
-/// The fields of a request body that had no effect.
-package struct UnknownFields: Sendable {
-    /// The response header that names them.
-    package static let header = "Roundhouse-Unknown-Fields"
-    private static let maxNames = 10
-    private static let maxNameBytes = 80
+/// Refuses the fields of a request body that would have no effect.
+extension Problem {
+    /// The most fields that one response names.
+    private static let maxUnknownFields = 10
+    private static let maxPathBytes = 80
 
-    /// The paths of the first fields, shortened.
-    private var names: [Text] = []
-    private var hasMore = false
-    /// The refusal for a client that asked for strict handling; nil if every field is known.
-    package private(set) var problem: Problem?
-
-    init(_ log: FieldLog) {
-        for object in log.objects {
-            let unknown = object.present.filter { !object.asked.contains($0) }
-            hasMore = hasMore || names.count + unknown.count > Self.maxNames
-            guard names.count < Self.maxNames else { continue }
-            for name in unknown.sorted().prefix(Self.maxNames - names.count) {
-                let path = Text(object.path.isEmpty ? name : "\(object.path).\(name)")
-                names.append(path.prefix(bytes: Self.maxNameBytes))
-                guard problem == nil else { continue }
-                let valid = object.asked.sorted()
-                let suggestion = Spelling.suggestion(for: name, among: valid)
-                problem = .invalidField(
-                    "\(names[0])", .unknown, "is unknown\(suggestion.isEmpty ? "." : suggestion)",
-                    hint: suggestion.isEmpty
-                        ? "Use one of: \(valid.joined(separator: ", "))." : "Correct the name.")
+    /// The refusal of the fields that no type has read; nil if there are none.
+    static func unknownFields(in log: FieldLog) -> Problem? {
+        var all: [Problem] = []
+        for object in log.objects where all.count < maxUnknownFields {
+            for name in object.unknown.prefix(maxUnknownFields - all.count) {
+                all.append(unknownField(name, in: object))
             }
         }
+        guard var problem = all.first else { return nil }
+        problem.detail = all.map(\.detail).joined(separator: " ")
+        return problem
     }
 
-    /// Fields that the body's type has but this operation ignores.
-    package init(ignored fields: [String]) {
-        names = fields.map { Text($0) }
-        problem = fields.first.map {
-            Problem.invalidField(
-                $0, .unknown, "cannot be set by this operation.", hint: "Remove the field.")
+    /// A field that the resource has, but that this operation does not set.
+    package static func unsettableField(_ path: String) -> Problem {
+        invalidField(path, .unknown, "cannot be set by this operation.", hint: "Remove the field.")
+    }
+
+    private static func unknownField(_ name: String, in object: FieldLog.Object) -> Problem {
+        let whole = Text(object.path.isEmpty ? name : "\(object.path).\(name)")
+        let path = whole.prefix(bytes: maxPathBytes).string
+        if object.readOnly.contains(name) { return unsettableField(path) }
+        let valid = object.asked.sorted()
+        let suggestion = Spelling.suggestion(for: name, among: valid)
+        guard suggestion.isEmpty else {
+            return invalidField(
+                path, .unknown, "is unknown\(suggestion)", hint: "Correct the name.")
         }
+        let hint =
+            valid.isEmpty
+            ? "This operation takes no fields." : "Use one of: \(valid.joined(separator: ", "))."
+        return invalidField(path, .unknown, "is unknown.", hint: hint)
+    }
+}
+
+extension FieldLog.Object {
+    fileprivate var readOnly: Set<String> {
+        (type as? any HasReadOnlyFields.Type)?.readOnlyFields ?? []
     }
 
-    /// Comma-separated, percent-encoded paths. A final `...` stands for further fields.
-    package var headerValue: String {
-        (names.map(Self.encoded) + (hasMore ? ["..."] : [])).joined(separator: ", ")
-    }
-
-    private static func encoded(_ name: Text) -> String {
-        guard !name.isEmpty else { return "\"\"" }
-        let bytes = URLEncoding.encode(name.utf8) { $0.isURLSafe || ".[]".utf8.contains($0) }
-        return Text(bytes).string
+    /// The fields that were not read, except those that came back from a response.
+    fileprivate var unknown: [String] {
+        let unread = present.filter { !asked.contains($0) }
+        guard !unread.isEmpty else { return [] }
+        let readOnly = self.readOnly
+        // Without `id` or `etag`, a field such as `status` is an attempt to set it.
+        let marks = readOnly.intersection(["id", "etag"])
+        let isResponse = marks.isEmpty || !marks.isDisjoint(with: present)
+        return unread.filter { !isResponse || !readOnly.contains($0) }.sorted()
     }
 }

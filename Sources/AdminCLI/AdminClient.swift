@@ -200,7 +200,6 @@ final class AdminClient {
         headers.append("Accept", "application/json")
         headers.append("User-Agent", "roundhouse/\(Roundhouse.version)")
         if let type { headers.append("Content-Type", type) }
-        if type != nil { headers.append("Prefer", Agreed.strictHandling) }
         if let proof { headers.append(proof.name, proof.value) }
         if seen > 0 { headers.append(Agreed.atLeastHeader, "\(seen)") }
         let request = HTTPRequest(

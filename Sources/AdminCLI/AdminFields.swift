@@ -50,6 +50,11 @@ enum AdminFields {
         return members
     }
 
+    /// Whether a word sets a field. A link such as `t.me/shop_bot?start=x` does not.
+    static func isAssignment(_ word: String) -> Bool {
+        word.firstIndex(of: "=").map { !word[..<$0].contains("?") } ?? false
+    }
+
     /// How to set each secret, by the field's name in lower case.
     private static let secrets = [
         "token": "--bot-token-file FILE", "webhooksecret": "--secret-file FILE",

@@ -4,8 +4,6 @@ package enum Agreed {
     package static let maxPasswordBytes = 1024
     /// The request header with the log index that the answering node must have applied.
     package static let atLeastHeader = "Roundhouse-At-Least"
-    /// The value of the `Prefer` header that makes a node refuse unknown fields (RFC 7240).
-    package static let strictHandling = "handling=strict"
     /// The longest public URL of a node.
     package static let maxURLBytes = 512
 }

@@ -55,7 +55,9 @@ package final class APIServer: NodeDelegate {
         let ssoSettings = SSOSettingsHandlers(context: context, flow: ssoFlow)
         let account = OwnAccountHandlers(context: context)
         let agents = AgentHandlers(context: context, passwords: passwords)
-        let projects = ProjectHandlers(context: context, hours: services.hours)
+        let projects = ProjectHandlers(
+            context: context, hours: services.hours,
+            verifier: BotVerifier(context: context, botInquiries: services.botInquiries))
         let intake = IntakeHandlers(
             context: context, webhooks: services.webhooks, frontDoor: services.frontDoor,
             intake: services.intake)

@@ -17,9 +17,10 @@ public struct BotIdentity: Hashable, Sendable {
 
     /// The result of `getMe`; nil when it is something else.
     public init?(_ result: JSONValue) {
-        guard let id = result["id"]?.int, let username = result["username"]?.text else {
-            return nil
-        }
+        // The username becomes part of magic links.
+        guard let id = result["id"]?.int, let username = result["username"]?.text,
+            !username.isEmpty, username.utf8.allSatisfy(\.isURLSafe)
+        else { return nil }
         self.id = id
         self.username = username
         name = result["first_name"]?.text ?? ""

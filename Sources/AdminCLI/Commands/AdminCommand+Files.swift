@@ -13,8 +13,12 @@ extension AdminCommand {
             for line in text.split(separator: "\n") { output.print(String(line)) }
             return
         }
-        guard FileManager.default.createFile(atPath: file, contents: Data((text + "\n").utf8))
-        else { throw AdminFailure("cannot write \(file)", code: EX_CANTCREAT) }
+        do {
+            // Only its owner can read it, because the URLs of webhooks may hold credentials.
+            try DurableFile.write(text + "\n", to: file)
+        } catch {
+            throw AdminFailure("cannot write \(file)", code: EX_CANTCREAT)
+        }
         let count = { (name: String) in document[name]?.elements?.count ?? 0 }
         output.done(
             "\(file): \(count("agents")) agents, \(count("projects")) projects, \(count("links")) "
@@ -26,14 +30,17 @@ extension AdminCommand {
         let isDryRun = arguments.flags.contains("dry-run")
         let current = try ConfigurationExport(client)
         let document = try ImportDocument(source, for: current)
-        let trial = try ConfigurationImport(document, to: current, client, isDryRun: true)
+        // `ImportLosses` reports all losses together, with their places in the file.
+        let trial = try ConfigurationImport(
+            document, to: current, client, isDryRun: true, allowsLoss: true)
         try trial.apply()
         let isAllowed = arguments.flags.contains("allow-data-loss")
         let losses = try ImportLosses(document, to: current, client, areAllowed: isAllowed)
         if !isAllowed { try losses.refuse() }
         if isDryRun { return tell(trial.report + losses.lines, true) }
         for warning in losses.warnings { Terminal.complain(warning) }
-        let work = try ConfigurationImport(document, to: current, client, isDryRun: false)
+        let work = try ConfigurationImport(
+            document, to: current, client, isDryRun: false, allowsLoss: isAllowed)
         // What was done before a failure is told, too: it stays done.
         var deleted: [String] = []
         defer { tell(work.report + deleted, false) }

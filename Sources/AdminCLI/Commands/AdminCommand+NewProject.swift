@@ -1,3 +1,4 @@
+import Base
 import HTTP
 import Wire
 
@@ -9,6 +10,11 @@ extension AdminCommand {
         let members = try members(arguments.all["member"] ?? [], before: [])
         var project = try client.send(.post, "/api/v1/projects", body)
         let id = project["id"]?.string ?? ""
+        if let typed = body["botUsername"]?.string, let bot = project["botUsername"]?.string,
+            BotName.extract(from: typed).lowercased() != bot.lowercased()
+        {
+            Terminal.complain("the token belongs to \(bot), so the project uses that username")
+        }
         if !members.isEmpty {
             do {
                 try client.send(.put, "/api/v1/projects/\(id)/members", .array(members))

@@ -18,19 +18,18 @@ extension AdminCommand {
                     .init("TOKEN", "hasToken"),
                 ])
         case ("show", 2): output.show(try client.get("\(path)/\(projectID(words[1]))"))
-        case ("create", 3...):
-            let fields = try AdminFields.document(words.dropFirst(3), isChange: false)
-            let body: [JSONValue.Member] = [
-                .init("name", .text(Text(words[1]))), .init("botUsername", .text(Text(words[2]))),
-            ]
+        case ("create", 2...):
+            let bot = words.dropFirst(2).prefix(1).filter { !AdminFields.isAssignment($0) }
+            let fields = try AdminFields.document(words.dropFirst(2 + bot.count), isChange: false)
+            var body: [JSONValue.Member] = [.init("name", .text(Text(words[1])))]
+            if let bot = bot.first { body.append(.init("botUsername", .text(Text(bot)))) }
             let given = try fields + secrets()
             let rest = body.filter { field in !given.contains { $0.name == field.name } }
             try createProject(.object(rest + given))
         case ("set", 2...):
-            let fields = try AdminFields.document(words.dropFirst(2)) + secrets()
-            let id = try projectID(words[1])
-            warnOfShorterRetention(.object(fields), project: id)
-            output.show(try client.send(.put, "\(path)/\(id)", .object(fields)))
+            var body = JSONValue.object(try AdminFields.document(words.dropFirst(2)) + secrets())
+            if arguments.flags.contains("confirm") { body = body.setting("confirm", to: true) }
+            output.show(try client.send(.put, "\(path)/\(projectID(words[1]))", body))
         case ("members", 2):
             let project = try client.get("\(path)/\(projectID(words[1]))")
             output.list(

@@ -15,6 +15,8 @@ final class ConfigurationImport {
     /// What there is, read anew after each step that makes something.
     private(set) var current: ConfigurationExport
     let isDryRun: Bool
+    /// Whether its requests confirm the deletion of stored data.
+    private let allowsLoss: Bool
     /// The account as which it runs.
     private let own: String?
     /// What was done, or would be, as lines for people.
@@ -30,12 +32,13 @@ final class ConfigurationImport {
 
     init(
         _ document: ImportDocument, to current: ConfigurationExport, _ client: AdminClient,
-        isDryRun: Bool
+        isDryRun: Bool, allowsLoss: Bool
     ) throws {
         self.document = document
         self.current = current
         self.client = client
         self.isDryRun = isDryRun
+        self.allowsLoss = allowsLoss
         own = try client.get("/api/v1/me")["agent"]?["id"]?.string
     }
 
@@ -162,7 +165,9 @@ final class ConfigurationImport {
         }
         if hasSameRatings, found.says(.object(fields)) { return note("project", bot, "unchanged") }
         let path = "/api/v1/projects/\(current.projectIDs[bot] ?? "")"
-        try step("project", bot, "changed", item) { try send(.put, path, .object(fields)) }
+        try step("project", bot, "changed", item) {
+            try send(.put, path, confirmed(.object(fields)))
+        }
     }
 
     /// Members, pools, texts and hooks of a project.
@@ -212,7 +217,7 @@ final class ConfigurationImport {
             guard removesLanguage || found?[name]?.says(part.value) != true else { continue }
             try step(what, bot, "changed", part) {
                 do {
-                    try send(.put, path(name), part.value)
+                    try send(.put, path(name), name == "desk" ? confirmed(part.value) : part.value)
                 } catch let failure as AdminFailure {
                     var refusal = failure
                     refusal.field = failure.field.map { Self.field($0, in: written, sent: part) }
@@ -248,7 +253,7 @@ final class ConfigurationImport {
         else { return }
         try step("customer fields and tags of", bot, "changed", schema) {
             let path = "/api/v1/projects/\(try projectID(bot, project))/customer-schema"
-            try send(.put, path, try customerSchema(schema, of: bot))
+            try send(.put, path, confirmed(try customerSchema(schema, of: bot)))
         }
         noteRemoved("customer field", from: found?["fields"], by: schema["fields"], "key", bot)
         noteRemoved("customer tag", from: found?["tags"], by: schema["tags"], "name", bot)
@@ -518,6 +523,11 @@ final class ConfigurationImport {
 
     func note(_ kind: String, _ name: String, _ what: String) {
         report.append("\(kind) \(name): \(what)")
+    }
+
+    private func confirmed(_ body: JSONValue) -> JSONValue {
+        guard body.members != nil else { return body }
+        return body.setting("confirm", to: allowsLoss ? .bool(true) : nil)
     }
 
     /// Sends a change. In a dry run the node only tries it, and the result is null.

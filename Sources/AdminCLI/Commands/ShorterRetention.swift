@@ -1,5 +1,3 @@
-import Base
-import Glibc
 import Wire
 
 /// A new retention period that keeps less than a project's present one.
@@ -46,33 +44,5 @@ struct ShorterRetention {
             ?? "all older \(noun)s, which the node could not count"
         return "warning: \(project) will keep \(noun)s for only \(inWords) (\(setting)); this "
             + "permanently deletes \(loss)"
-    }
-}
-
-extension AdminCommand {
-    /// Writes a warning for each period that the changes shorten. It never fails the command,
-    /// because scripts rely on the change being made.
-    func warnOfShorterRetention(_ changes: JSONValue, project id: String) {
-        guard !ShorterRetention.all(in: changes, from: .none).isEmpty else { return }
-        let path = "/api/v1/projects/\(id)"
-        var old: JSONValue?
-        do {
-            old = try client.get(path)
-        } catch {
-            // A token may be allowed to change a project that it cannot read.
-            if (error as? AdminFailure)?.code == EX_NOINPUT { return }
-        }
-        let name = old?["botUsername"]?.string ?? "project \(id)"
-        for period in ShorterRetention.all(in: changes, from: old) {
-            var count: Int64?
-            do {
-                count = period.count(in: try client.send(.post, path + "/data-loss", period.body))
-            } catch {
-                // The node will refuse the change itself for the same reason.
-                let code = (error as? AdminFailure)?.code
-                if code == EX_DATAERR || code == EX_NOPERM { return }
-            }
-            Terminal.complain(period.warning(for: name, count: count))
-        }
     }
 }

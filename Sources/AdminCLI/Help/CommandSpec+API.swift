@@ -77,13 +77,14 @@ extension CommandSpec {
         .init("project list", "List the projects", [status, limit], example: "project list"),
         .init("project show PROJECT", "Show a project", example: "project show shop_bot"),
         .init(
-            "project create NAME BOT [FIELD...]", "Create a project for a bot",
-            details: "BOT is the bot's username. Without a webhook secret, the project uses long "
-                + "polling.",
+            "project create NAME [BOT] [FIELD...]", "Create a project for a bot",
+            details: "BOT is the bot's username, which Telegram supplies if you give a token. "
+                + "Without a webhook secret, the project uses long polling.",
             secrets + [Option("--member MEMBER", "A member of the project; can be repeated")],
             example: "project create Shop shop_bot --bot-token-file token.txt"),
         .init(
-            "project set PROJECT FIELD...", "Change a project's settings", secrets,
+            "project set PROJECT FIELD...", "Change a project's settings",
+            secrets + [Option("--confirm", "Do it even if that deletes stored data")],
             example: "project set shop_bot mode=onlineFirst seats:=3"),
         .init(
             "project members PROJECT [MEMBER...]", "Show or replace the ordered member list",

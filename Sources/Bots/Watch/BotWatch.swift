@@ -89,12 +89,16 @@ package final class BotWatch: Job {
     }
 
     private unowned let node: any BotContext
+    private let usernames: UsernameSync
     private var bots: [ProjectID: Bot] = [:]
     private var epoch: UInt64?
     private var due: [ProjectID] = []
     private var calls = 0
 
-    init(node: any BotContext) { self.node = node }
+    init(node: any BotContext) {
+        self.node = node
+        usernames = UsernameSync(node: node)
+    }
 
     package var statuses: [ProjectID: Status] {
         node.officeEpoch == epoch ? bots.compactMapValues(\.status) : [:]
@@ -165,6 +169,7 @@ package final class BotWatch: Job {
         switch result {
         case .success(let info):
             judge(info, of: project, bot)
+            usernames.check(project)
             let isDue = bot.isUnavailable || bot.probedAt + Limits.probePause <= node.loop.now
             if isDue, let token = node.secrets.botToken(of: project) { return probe(bot, token) }
         case .failure(let error) where error.failure.cause == .unauthorized:

@@ -97,6 +97,15 @@ extension APICall {
         }
     }
 
+    /// Whether this node already knows that `If-Match` names an earlier version of the setting.
+    func hasOutdatedTag(of setting: Setting) -> Bool {
+        // `submit` reports a malformed header.
+        guard let seen = try? matching, let version = state.version(of: setting) else {
+            return false
+        }
+        return seen < version
+    }
+
     /// Somebody changed a setting since the client looked: who, if the audit log knows.
     func changed(_ setting: Setting) -> Problem {
         let last = state.lastChange(of: setting)

@@ -28,18 +28,11 @@ extension APICall {
         completion: @escaping (Value) throws(Problem) -> Void
     ) {
         let bytes = exchange.request.body
-        offLoop { () -> (Result<Value, Problem>, UnknownFields?) in
-            var unknown: UnknownFields?
-            do throws(Problem) {
-                let decoded = try JSON.decodeTracking(type, from: bytes, maxValues: .max)
-                unknown = decoded.unknown
-                return (.success(try check(decoded.value)), unknown)
-            } catch {
-                return (.failure(error), unknown)
+        offLoop {
+            Result { () throws(Problem) -> Value in
+                try check(try JSON.decode(type, from: bytes, maxValues: .max))
             }
-        } completion: { outcome throws(Problem) in
-            let (result, unknown) = outcome
-            if let unknown { try exchange.report(unknown) }
+        } completion: { (result: Result<Value, Problem>) throws(Problem) in
             try completion(result.get())
         }
     }

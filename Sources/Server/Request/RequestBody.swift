@@ -2,24 +2,21 @@ import APIModels
 import Base
 import HTTP
 import HTTPService
-import Wire
 
-/// Decodes request bodies and reports their unknown fields.
+/// Decodes request bodies. An unknown field is refused.
 extension Exchange {
     /// The body as a value.
     func body<Value: Decodable>(_ type: Value.Type) throws(Problem) -> Value {
-        let (value, unknown) = try JSON.decodeTracking(type, from: request.body)
-        try report(unknown)
-        return value
+        try JSON.decode(type, from: request.body)
     }
 
-    /// Names the fields in the response. Throws if the client sent `Prefer: handling=strict`.
-    func report(_ unknown: UnknownFields) throws(Problem) {
-        guard let problem = unknown.problem else { return }
-        addHeader(UnknownFields.header, unknown.headerValue)
-        let preferences = request.header("Prefer")?.string.split(separator: ",") ?? []
-        if preferences.contains(where: { $0.unpadded.lowercased() == Agreed.strictHandling }) {
-            throw problem
-        }
+    /// Throws unless the body is absent, `null` or `{}`.
+    func requireEmptyBody() throws(Problem) {
+        if !request.body.isEmpty { _ = try body(NoFields?.self) }
     }
+}
+
+private struct NoFields: Decodable {
+    /// A synthesised initialiser would not open the object, so its fields would go unnoticed.
+    init(from decoder: any Decoder) throws { _ = try decoder.container(keyedBy: FieldKey.self) }
 }

@@ -29,6 +29,8 @@ final class Routes {
     ///   - method: A `.get` route also serves HEAD.
     ///   - path: The path without `/api/v1`.
     ///   - scope: An API token needs one of these scopes.
+    ///   - hasBody: False for an operation without fields, which then refuses any. A DELETE has
+    ///     none either.
     ///   - dryRun: Whether `POST /api/v1/dry-run` may call the handler, which must then change
     ///     nothing except through `APICall.submit`.
     ///   - beforeEnrolment: Whether an account that has yet to enrol a required second factor may
@@ -36,10 +38,12 @@ final class Routes {
     ///   - upload: Set for a POST whose body is a file instead of JSON.
     ///   - handler: Responds to the call, now or later, or throws the response.
     func api(
-        _ method: HTTPMethod, _ path: String, scope: TokenScopes, dryRun: Bool = false,
-        beforeEnrolment: Bool = false, upload: Admission? = nil, _ handler: @escaping Handler
+        _ method: HTTPMethod, _ path: String, scope: TokenScopes, hasBody: Bool = true,
+        dryRun: Bool = false, beforeEnrolment: Bool = false, upload: Admission? = nil,
+        _ handler: @escaping Handler
     ) {
         let pattern = "/api/v1" + path
+        let handler = hasBody && method != .delete ? handler : Self.refusingFields(handler)
         if dryRun { dryRuns["\(method.name) \(pattern)"] = handler }
         if let upload { uploads[pattern] = (scope, upload) }
         let (isUpload, namesSession) = (upload != nil, path.hasPrefix("/sessions/*"))
@@ -67,6 +71,13 @@ final class Routes {
                     context.refuse(exchange, error)
                 }
             }
+        }
+    }
+
+    private static func refusingFields(_ handler: @escaping Handler) -> Handler {
+        { call throws(Problem) in
+            try call.exchange.requireEmptyBody()
+            try handler(call)
         }
     }
 

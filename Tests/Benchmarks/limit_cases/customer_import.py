@@ -15,8 +15,9 @@ def identifiers(count: int) -> bytes:
 
 @case("importCustomers")
 def import_customers(world: World, op: Operation) -> None:
-    project = world.call("POST", "/projects", {
-        "name": "Imported", "botUsername": "imported_bot", "token": f"910000001:{'A' * 35}"})["id"]
+    token = f"910000001:{'A' * 35}"
+    world.standin.post("/standin/bots", {"token": token, "username": "imported_bot"})
+    project = world.call("POST", "/projects", {"name": "Imported", "token": token})["id"]
     preview = {"preview": 1}
     op.worst("a preview of 500,000 rows", project, body=identifiers(MAX_ROWS), headers=CSV,
              query=preview)

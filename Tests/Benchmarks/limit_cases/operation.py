@@ -123,8 +123,8 @@ class Operation:
         elif self.name not in ("sendFile", "storeFile", "importCustomers", "importSpend"):
             self.over("a body of 256 KiB + 1", *self.ids, status=413, body=b" " * (BODY_BYTES + 1))
         if self.route.takes_json:
-            # Unknown fields are ignored, so an operation may accept these and call Telegram.
+            # An operation may refuse the request for another reason before it reads the body.
             for count in (4000, 29_000):
                 fields = {f"{number:x}": 0 for number in range(count)}
                 self.send(f"{count:,} unknown fields", self.ids,
-                          [*range(200, 500), 502], fields)
+                          range(400, 500), fields)

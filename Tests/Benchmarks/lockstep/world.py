@@ -200,6 +200,9 @@ class World:
         method = call.head.split()[1].rpartition(b"/")[2]
         if method == b"getWebhookInfo":
             return "200 OK", {"ok": True, "result": {"url": "", "pending_update_count": 0}}
+        if method == b"getMe":
+            number = int(call.head.split()[1].removeprefix(b"/bot").partition(b":")[0])
+            return "200 OK", {"ok": True, "result": {"id": number, "username": f"b{number}_bot"}}
         if method != b"sendMessage":
             return "404 Not Found", {"ok": False, "error_code": 404, "description": "Not Found"}
         chat = json.loads(call.body)["chat_id"]

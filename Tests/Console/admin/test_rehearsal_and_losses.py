@@ -4,6 +4,7 @@ import shutil
 import subprocess
 
 import accessibility
+from driver.api import request
 from driver.processes import binary
 from playwright.sync_api import expect
 
@@ -42,3 +43,22 @@ def test_removing_a_field_says_how_many_values_would_go(office):
     page.route("**/data-loss", lambda route: route.abort())
     page.get_by_role("button", name="Save", exact=True).click()
     expect(dialog).to_contain_text("cannot be counted right now")
+    dialog.get_by_role("button", name="Remove and save").click()
+    expect(page.locator(".ps-savebar")).to_be_hidden()
+    assert office.admin.get(f"{project}/customers/71/profile")["fields"] == {}
+
+
+def test_removing_a_canned_reply_with_a_file_asks_first(office):
+    project = f"/api/v1/projects/{office.project}"
+    headers = {**office.admin.browser_headers(), "Content-Type": "application/pdf"}
+    file = request(office.url, "POST", f"{project}/files?name=a.pdf", headers, b"%PDF").json()
+    office.admin.put(
+        f"{project}/desk", {"cannedReplies": [{"name": "Prices", "text": "See", "files": [file]}]})
+    page = office.desk_of_admin(at=f"#/admin/projects/{office.project}/messages")
+    page.get_by_role("button", name="Remove canned reply").click()
+    page.get_by_role("button", name="Save", exact=True).click()
+    dialog = page.get_by_role("dialog")
+    expect(dialog).to_contain_text("their files will be deleted: Prices.")
+    dialog.get_by_role("button", name="Save and delete").click()
+    expect(page.locator(".ps-savebar")).to_be_hidden()
+    assert office.admin.get(f"{project}/desk")["cannedReplies"] == []

@@ -173,7 +173,7 @@ def test_a_manager_filters_customers_and_keeps_segments(office):
     page.get_by_role("link", name="Marta Kowalska").click()
     expect(control(page, "Seats")).to_have_value("90")
 
-    office.admin.put(schema_path(office), {"tags": []})
+    office.admin.put(schema_path(office), {"tags": [], "confirm": True})
     page.go_back()
     expect(page.locator(".alarm")).to_contain_text("“VIP” no longer exists")
     submit("Delete segment")

@@ -59,6 +59,7 @@ def test_no_secret_is_shown(desk):
     # A project takes a new token of its own bot alone.
     secret = desk.token.partition(":")[0] + ":AAthisIsTheTokenOfABot"
     password = "a-password-of-this-test"
+    desk.standin.post(f"/standin/bots/{desk.bot}/revoke", {"token": secret})
     desk.admin.put(f"/api/v1/projects/{desk.id}", {"token": secret, "webhookSecret": "hush-hush"})
     desk.admin.put(f"/api/v1/agents/{desk.ids['Wei']}", {"password": password})
     login = next(each["login"] for each in desk.seeded.agents if each["name"] == "Wei")

@@ -59,7 +59,7 @@ def test_a_filter_whose_tag_is_removed_stops_the_broadcast(shop: Shop) -> None:
     shop.admin.post(f"{first}/start")
     wait_until("it is sending", lambda: shop.admin.get(first)["state"] == "sending")
     shop.admin.post(f"{paths[0]}/start")
-    shop.admin.put(f"{shop.project}/customer-schema", {"tags": []})
+    shop.admin.put(f"{shop.project}/customer-schema", {"tags": [], "confirm": True})
     shop.admin.post(f"{first}/cancel")
     wait_until("it stops", lambda: shop.admin.get(paths[0])["problem"] == "segmentOutdated")
     assert shop.refusal("POST", f"{paths[1]}/start") == (
@@ -71,7 +71,8 @@ def test_a_filter_whose_tag_is_removed_stops_the_broadcast(shop: Shop) -> None:
 def test_deleted_values_stop_a_scheduled_broadcast_although_its_filter_fits(shop: Shop) -> None:
     def define(tags: list[dict[str, str]], debt: str, plans: list[str]) -> None:
         shop.admin.put(f"{shop.project}/customer-schema", {"tags": tags, "fields": [
-            {"key": "debt", "type": debt}, {"key": "plan", "type": "choice", "choices": plans}]})
+            {"key": "debt", "type": debt}, {"key": "plan", "type": "choice", "choices": plans}],
+            "confirm": True})
 
     def schedule(**parts: object) -> str:
         path: str = shop.draft(segmentId=None, filter=parts, startAt=tomorrow)

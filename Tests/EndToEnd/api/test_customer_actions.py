@@ -136,7 +136,7 @@ def test_an_action_ends_when_it_is_cancelled_or_loses_its_filter(shop: Shop) -> 
     assert shop.admin.post(f"{shop.actions}/{action['id']}/cancel")["state"] == "cancelled"
     action = shop.admin.post(
         shop.actions, {"action": "addTag", "tag": "VIP", "filter": {"withoutTags": ["Late"]}})
-    shop.admin.put(f"{shop.path}/customer-schema", {"tags": [{"name": "VIP"}]})
+    shop.admin.put(f"{shop.path}/customer-schema", {"tags": [{"name": "VIP"}], "confirm": True})
     assert shop.finish(action)["state"] == "interrupted"
     assert shop.customers(unsubscribed="true")["total"] < 2000
 

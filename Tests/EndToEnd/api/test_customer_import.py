@@ -205,7 +205,7 @@ def test_the_export_has_unsubscribes_that_outlasted_retention(
     shop = Shop(Desk(cluster, standin, ["Ana"]))
     users = list(range(100, 600, 2))
     shop.send(b"telegramId,unsubscribed\n11,no\n" + b"".join(b"%d,yes\n" % n for n in users))
-    shop.admin.put(shop.path, {"sessionRetentionSeconds": 1})
+    shop.admin.put(shop.path, {"sessionRetentionSeconds": 1, "confirm": True})
     cluster.advance_until("nobody is listed", lambda: shop.total(cluster[1]) == 0)
     shop.admin.put(shop.path, {"sessionRetentionSeconds": 86_400})
     shop.send(numbered(300))

@@ -115,7 +115,7 @@ def test_a_segment_says_what_it_has_lost(shop):
     assert shop.admin.attempt("PUT", path, {"name": "Stale"}, seen).status == 412
     assert shop.users(segment=segment["id"]) == [vip]
 
-    shop.admin.put(f"{shop.path}/customer-schema", {"tags": [{"name": "Late"}]})
+    shop.admin.put(f"{shop.path}/customer-schema", {"tags": [{"name": "Late"}], "confirm": True})
     assert shop.admin.get(path)["problem"] == {
         "field": "filter.tags[0]", "kind": "tag", "name": "VIP"}
     assert shop.attempt(segment=segment["id"]).json()["code"] == "segment_outdated"
@@ -154,7 +154,7 @@ def test_segments_are_exported_and_imported(new_cluster, tmp_path):
               "fields": [{"key": "balance", "op": "atLeast", "value": 1.5}]}
     shop.admin.post(f"{shop.path}/segments", {"name": "Best", "filter": wanted})
     shop.admin.post(f"{shop.path}/segments", {"name": "Lost", "filter": {"tags": ["Late"]}})
-    shop.admin.put(f"{shop.path}/customer-schema", {"tags": [{"name": "VIP"}]})
+    shop.admin.put(f"{shop.path}/customer-schema", {"tags": [{"name": "VIP"}], "confirm": True})
     document, file = admin_json(source, "export"), tmp_path / "export.json"
     best, lost = document["projects"][0]["segments"]
     assert best["filter"] == {**wanted, "link": shop.desk.links["ad"]}

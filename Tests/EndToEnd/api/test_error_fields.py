@@ -86,12 +86,12 @@ def test_the_problem_names_the_field_and_the_rule(refusal, method, path, body, f
     assert (problem["code"], problem.get("field"), problem["rule"]) == ("invalid", field, rule)
 
 
-@pytest.mark.parametrize(("headers", "field", "rule"), [
-    ({"If-Match": "1, 2"}, "If-Match", "format"),
-    ({"Prefer": "handling=strict"}, "nmae", "unknown"),
+@pytest.mark.parametrize(("body", "headers", "field", "rule"), [
+    ({"name": "P"}, {"If-Match": "1, 2"}, "If-Match", "format"),
+    ({"nmae": "P"}, {}, "nmae", "unknown"),
 ])
-def test_headers_and_unknown_fields_are_named(refusal, headers, field, rule):
-    problem = refusal("PUT", PROJECT, {"nmae": "P"}, headers)
+def test_headers_and_unknown_fields_are_named(refusal, body, headers, field, rule):
+    problem = refusal("PUT", PROJECT, body, headers)
     assert (problem["field"], problem["rule"]) == (field, rule)
 
 

@@ -158,7 +158,7 @@ def test_a_repetition_under_a_key_makes_no_second_token_and_shows_none(desk):
 @pytest.mark.parametrize("path", ["agents", "links", "projects", "tokens"])
 def test_a_list_comes_page_by_page_and_is_whole(desk, path):
     if path == "projects":
-        Desk(desk.cluster, None, [])
+        Desk(desk.cluster, desk.standin, [])
     if path == "links":
         desk.add_link(), desk.add_link()
     if path == "tokens":

@@ -58,7 +58,7 @@ def test_a_draft_is_returned_as_it_was_sent_and_published_as_a_version(desk):
     assert {**empty, "etag": ""} == {
         "draft": None, "published": None, "version": 0, "enabled": False, "hasChanges": False,
         "problems": [], "etag": ""}
-    saved = admin.send("PUT", f"{path}/draft", menu, {"Prefer": "handling=strict"}).json()
+    saved = admin.send("PUT", f"{path}/draft", menu).json()
     assert (saved["draft"], saved["published"], saved["hasChanges"]) == (menu, None, True)
     assert [(each["code"], each["blocking"]) for each in saved["problems"]] == [("noHours", False)]
     live = admin.post(f"{path}/publish")
@@ -113,8 +113,8 @@ def test_a_malformed_menu_is_refused_by_field_and_the_draft_stays(desk):
             assert (problem["status"], problem["field"], problem["rule"]) == (422, field, rule)
     lost = desk.admin.attempt("PUT", f"{path}/draft", with_step(picture="999999")).json()
     assert (lost["field"], lost["rule"]) == ("steps[1].picture", "reference")
-    foreign = desk.admin.send("POST", f"{path}/check", with_step(next="a"))
-    assert foreign.headers["Roundhouse-Unknown-Fields"] == "steps[1].next"
+    foreign = desk.admin.attempt("POST", f"{path}/check", with_step(next="a")).json()
+    assert (foreign["field"], foreign["rule"]) == ("steps[1].next", "unknown")
     assert desk.admin.get(path) == before
 
 
@@ -140,8 +140,9 @@ def test_a_second_tab_neither_overwrites_nor_publishes_what_it_has_not_seen(desk
     seen = admin.send("PUT", f"{path}/draft", SMALL).headers["ETag"]
     assert admin.attempt("GET", path, headers={"If-None-Match": seen}).status == 304
     newer = admin.send("PUT", f"{path}/draft", {**SMALL, "back": "Up"}, {"If-Match": seen})
-    for method, verb in (("PUT", "draft"), ("POST", "publish"), ("POST", "unpublish")):
-        assert admin.attempt(method, f"{path}/{verb}", SMALL, {"If-Match": seen}).status == 412
+    for method, verb, body in (
+            ("PUT", "draft", SMALL), ("POST", "publish", {}), ("POST", "unpublish", {})):
+        assert admin.attempt(method, f"{path}/{verb}", body, {"If-Match": seen}).status == 412
     admin.send("POST", f"{path}/publish", {}, {"If-Match": newer.headers["ETag"]})
 
 

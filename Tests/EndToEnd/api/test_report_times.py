@@ -98,7 +98,7 @@ def test_csv_starts_with_a_byte_order_mark_on_request(desk, path):
 
 
 def test_the_command_line_passes_the_zone_on(desk):
-    desk.admin.put(f"/api/v1/projects/{desk.id}", {"clickRetentionDays": 30})
+    desk.admin.put(f"/api/v1/projects/{desk.id}", {"clickRetentionDays": 30, "confirm": True})
 
     def journalled_moment():
         moment = (datetime.now(NEPAL) - timedelta(milliseconds=200)).isoformat()

@@ -191,7 +191,7 @@ def test_a_token_of_another_bot_is_refused(new_desk):
     with pytest.raises(ApiError) as refused:
         desk.admin.put(path, {"token": f"9{number}:AA{'x' * 32}"})
     assert refused.value.status == 409 and refused.value.code == "other_bot"
-    desk.admin.put(path, {"token": f"{number}:AA{'y' * 32}"})
+    desk.standin.post(f"/standin/bots/{desk.bot}/revoke", {})
     seen = webhook(desk, 1)
     assert seen["url"] is None and "Unauthorized" in seen["problem"]
 

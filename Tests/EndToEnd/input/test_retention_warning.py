@@ -1,4 +1,4 @@
-"""The CLI says what a shorter retention period deletes, and then makes the change."""
+"""A change that deletes stored data says what it deletes, and needs confirmation."""
 
 import contextlib
 import http.server
@@ -76,10 +76,11 @@ def test_seconds_that_were_meant_as_days_are_named_with_the_evicted_sessions(pro
     project.cluster.advance_until(
         "the sessions are evicted", lambda: b"\nroundhouse_sessions_evicted 20\n" in request(
             f"http://{project.node.operations}", "GET", "/metrics").body, within=10)
-    done = project.set("sessionRetentionSeconds:=7")
-    assert done.stderr == (
-        f"roundhouse: warning: {project.desk.bot} will keep sessions for only 7 seconds "
-        "(sessionRetentionSeconds); this permanently deletes 20 sessions\n")
+    refusal = project.set("sessionRetentionSeconds:=90", code=os.EX_DATAERR).stderr
+    assert ("deletes 20 sessions, because sessionRetentionSeconds keeps completed sessions for "
+            "only 90 seconds") in refusal and "--confirm" in refusal
+    assert project.admin.get(project.path)["sessionRetentionSeconds"] is None
+    done = project.set("sessionRetentionSeconds:=7", "--confirm")
     assert json.loads(done.stdout)["sessionRetentionSeconds"] == 7
     project.cluster.advance_until("all are deleted", lambda: not project.remaining(sessions))
 
@@ -87,7 +88,7 @@ def test_seconds_that_were_meant_as_days_are_named_with_the_evicted_sessions(pro
         assert project.set(f"sessionRetentionSeconds:={harmless}").stderr == ""
     for invalid in ("=7", ":=1.5", ":=1e30", ":=999999999999"):
         refused = project.set(f"sessionRetentionSeconds{invalid}", code=os.EX_DATAERR)
-        assert "warning" not in refused.stderr
+        assert "--confirm" not in refused.stderr
 
 
 def test_the_numbers_are_those_that_retention_deletes(project):
@@ -108,13 +109,69 @@ def test_the_numbers_are_those_that_retention_deletes(project):
     admin.patch(f"{path}/customers/{tagged_late}/profile", {"tags": ["VIP"]})
     admin.post(f"{kept[0]}/outcomes", {"type": "sale", "amount": "5", "currency": "USD"})
 
-    warning = project.set("clickRetentionDays:=1").stderr
-    assert "clicks for only 1 day " in warning and "deletes 1 click" in warning
+    refusal = project.set("clickRetentionDays:=1", code=os.EX_DATAERR).stderr
+    assert "clicks for only 1 day." in refusal and "deletes 1 click," in refusal
+    project.set("clickRetentionDays:=1", "--confirm")
     assert "older than 66 hours" in project.import_period(66 * HOUR, code=os.EX_DATAERR).stderr
     warning = project.import_period(66 * HOUR, "--allow-data-loss").stderr
     assert "only 66 hours" in warning and "deletes 2 sessions" in warning
     project.cluster.advance_until("two are deleted", lambda: not project.remaining(deleted))
     assert project.remaining(kept) == kept
+
+
+def unconfirmed(admin, path, body):
+    """The reason for which a change is refused. It must have changed nothing."""
+    before = admin.get(path)
+    for method, target in [("PUT", path), ("POST", f"/api/v1/dry-run?method=PUT&path={path}")]:
+        problem = admin.attempt(method, target, body).json()
+        assert (problem["status"], problem["code"]) == (422, "needs_confirmation")
+    assert admin.get(path) == before
+    return problem["detail"]
+
+
+def test_the_api_asks_only_if_something_would_be_deleted(project):
+    admin, path = project.admin, project.path
+    for seconds in (90, 0):
+        admin.put(path, {"sessionRetentionSeconds": seconds})
+    project.completed(new_user())
+    admin.put(path, {"sessionRetentionSeconds": 90 * DAY, "clickRetentionDays": 1})
+    # The session is younger than the period, but would be gone within minutes.
+    for more in ({}, {"confirm": False}):
+        assert "only 90 seconds" in unconfirmed(
+            admin, path, {"sessionRetentionSeconds": 90, "name": "Renamed", **more})
+    saved = admin.put(path, {"sessionRetentionSeconds": 90, "confirm": True})
+    assert saved["sessionRetentionSeconds"] == 90
+    assert admin.put(path, saved)["sessionRetentionSeconds"] == 90
+
+
+def test_the_values_and_profiles_of_customers_who_never_wrote_count(project):
+    admin, path = project.admin, f"{project.path}/customer-schema"
+    plan = {"key": "plan", "type": "choice", "choices": ["Free", "Pro"]}
+    admin.put(path, {"fields": [plan], "tags": [{"name": "VIP"}, {"name": "Unused"}]})
+    profile = f"{project.path}/customers/{new_user()}/profile"
+    admin.patch(profile, {"fields": {"plan": "Pro"}, "tags": ["VIP"]})
+    for body, loss in [
+            ({"fields": [{**plan, "key": "Plan"}]}, "field plan"),
+            ({"fields": [{**plan, "choices": ["Free"]}]}, "choice Pro of the field plan"),
+            ({"tags": [{"name": "Vip"}]}, "tag VIP")]:
+        assert f"deletes 1 value of the customer {loss}." in unconfirmed(admin, path, body)
+    assert "1 session," in unconfirmed(admin, project.path, {"sessionRetentionSeconds": 90})
+    assert admin.attempt("PUT", path, {"tags": []}, {"If-Match": '"1"'}).status == 412
+    admin.put(path, {"tags": [{"name": "Gold", "previousName": "VIP"}]})
+    admin.put(path, {"fields": [], "confirm": True})
+    assert [admin.get(profile)[part] for part in ("fields", "tags")] == [{}, ["Gold"]]
+
+
+def test_a_canned_reply_takes_its_files_along_only_if_confirmed(project):
+    admin, path = project.admin, f"{project.path}/desk"
+    headers = {**admin.browser_headers(), "Content-Type": "application/pdf"}
+    file = request(admin.url, "POST", f"{project.path}/files?name=a.pdf", headers, b"%PDF").json()
+    for name in ("Costs", "Prices"):
+        admin.put(path, {"cannedReplies": [{"name": name, "text": "See", "files": [file]}]})
+    misspelt = {"cannedReplies": [{"name": "Pirces", "text": "See"}]}
+    assert "the files of the canned reply Prices" in unconfirmed(admin, path, misspelt)
+    assert admin.put(path, {**misspelt, "confirm": True})["cannedReplies"] == misspelt[
+        "cannedReplies"]
 
 
 @contextlib.contextmanager
@@ -144,10 +201,9 @@ def without_counting(node, status):
 
 
 @pytest.mark.parametrize("status", [503, None], ids=["busy", "no response"])
-def test_the_change_is_made_if_the_node_cannot_count(project, status):
+def test_an_import_needs_its_option_if_the_node_cannot_count(project, status):
     with without_counting(project.node, status) as url:
-        done = project.set("sessionRetentionSeconds:=5400", url=url)
-        assert "only 90 minutes" in done.stderr and "could not count" in done.stderr
+        project.set("sessionRetentionSeconds:=5400", url=url)
         project.import_period(60, url=url, code=os.EX_TEMPFAIL if status else os.EX_PROTOCOL)
         assert project.admin.get(project.path)["sessionRetentionSeconds"] == 5400
         done = project.import_period(60, "--allow-data-loss", url=url)

@@ -11,7 +11,6 @@ from driver.processes import binary
 
 PASSWORD = "a long password"
 SECRET = "AAH" + "x" * 32
-UNKNOWN = "Roundhouse-Unknown-Fields"
 
 
 def signed_in(cluster, node=1):
@@ -102,28 +101,12 @@ def test_pasted_tokens_and_bot_names(api):
         assert api.attempt("PUT", path, {"botUsername": name}).status == 422
 
 
-def test_the_api_accepts_unknown_fields_and_names_them(api):
-    week = [{"day": "mon", "from": "09:00", "to": "17:00", "note": 1}]
-    made = api.send("POST", "/api/v1/projects", {
-        "name": "U", "botUsername": "unknown_bot", "webhookSecret": "s", "seats": 2, "Mode": "x",
-        "a\r\nb, é": None, "hours": {"zone": "UTC", "week": week}})
-    assert made.headers[UNKNOWN] == "Mode, a%0D%0Ab%2C%20%C3%A9, hours.week[0].note"
-    path = f"/api/v1/projects/{made.json()['id']}"
-    assert UNKNOWN not in api.send("PUT", path, {"seats": 3, "mode": None}).headers
-    many = api.send("PUT", path, {f"{n}{'é' * 200}": 1 for n in range(150)}).headers[UNKNOWN]
-    assert len(many) < 2500 and many.endswith(", ...")
-    member = {"agent": api.get("/api/v1/me")["agent"]["id"], "permissions": [], "inscope": False}
-    assert api.send("PUT", f"{path}/members", [member]).headers[UNKNOWN] == "[0].inscope"
-    strict = api.attempt("PUT", path, {"seats": 9, "mdoe": "x"}, {"Prefer": "handling=strict"})
-    assert strict.status == 422 and "did you mean mode?" in strict.json()["detail"]
-    assert api.get(path)["seats"] == 3
-
-
 def test_the_cli_refuses_what_would_do_nothing(api, cli):
     bob = create(api, "bob").json()
     for line, code, expected in [
         ("agent set bob name=X isactive:=false", 65, "did you mean isActive?"),
         ("agent set bob login=robert", 65, "login cannot be set"),
+        ("agent set bob status=archived", 65, "status cannot be set"),
         ("agent set bob openLimit:=null", 64, "would change nothing"),
         ("agent set bob name=X --dry-run", 64, "does not take --dry-run"),
         ("agent set bob password=x", 64, "password reset LOGIN --new-password-file"),

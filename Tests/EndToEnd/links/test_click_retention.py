@@ -35,7 +35,7 @@ def test_the_leader_lets_clicks_go_that_are_too_old_and_keeps_the_others(new_clu
     skip_to(0)
     click()
     assert clicks_on_disk(node) == 2
-    desk.admin.put(f"/api/v1/projects/{desk.id}", {"clickRetentionDays": 1})
+    desk.admin.put(f"/api/v1/projects/{desk.id}", {"clickRetentionDays": 1, "confirm": True})
     cluster.advance_until("one is gone", lambda: clicks_on_disk(node) == 1, within=5)
     assert counted() == 2, "the numbers count on"
     # And again, an interval later, without a new office.

@@ -261,7 +261,7 @@ def test_the_refund_of_a_deleted_sale_lowers_no_later_click(
                         transactionId="A")
 
     def delete_sale():
-        shop.admin.put(shop.project, {"sessionRetentionSeconds": 1})
+        shop.admin.put(shop.project, {"sessionRetentionSeconds": 1, "confirm": True})
         cluster.advance_until("one session", lambda: len(shop.desk.exported()) == 1)
 
     for step in (refund, delete_sale) if is_refunded_first else (delete_sale, refund):

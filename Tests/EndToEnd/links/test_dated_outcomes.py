@@ -98,7 +98,7 @@ def test_a_late_sale_counts_for_its_year_in_events_exports_and_kept_totals(shop)
     [change] = shop.admin.get("/api/v1/audit")["items"][0]["changes"]
     assert change["field"] == "happenedAt"
     shop.correct(sale, happenedAt=LONG_AGO)
-    shop.admin.put(shop.project, {"sessionRetentionSeconds": 1})
+    shop.admin.put(shop.project, {"sessionRetentionSeconds": 1, "confirm": True})
     shop.desk.cluster.advance_until("the session is deleted", lambda: not shop.desk.exported())
     assert years() == [{"(unattributed)": "19.90"}, {}]
 

@@ -153,7 +153,7 @@ def test_figures_survive_corrections_erasure_and_retention(shop):
     for session in shop.desk.all_sessions():
         if session["state"] != "completed":
             admin.act(session, "complete")
-    admin.put(shop.path, {"sessionRetentionSeconds": 1})
+    admin.put(shop.path, {"sessionRetentionSeconds": 1, "confirm": True})
     cluster.advance_until("the sessions are deleted", lambda: shop.desk.exported() == [])
     shop.compare(is_deleted=True)
     admin.put(f"{shop.path}/outcome-types", {"types": []})

@@ -129,7 +129,8 @@ def test_erasure_and_retention_remove_click_ids_from_the_index(new_cluster, stan
     assert shop.sent(path)[-1]["click"] == "40.00"
     cluster.advance_until("the erased ID is removed", lambda: indexed() == 1)
     shop.complete(expired)
-    shop.admin.put(shop.project, {"reopenSeconds": 0, "sessionRetentionSeconds": 1})
+    shop.admin.put(
+        shop.project, {"reopenSeconds": 0, "sessionRetentionSeconds": 1, "confirm": True})
     cluster.advance_until("the expired ID is removed", lambda: indexed() == 0, within=120)
 
 

@@ -242,7 +242,7 @@ def test_it_begins_at_its_time_and_stops_for_an_outdated_segment(desk):
     mailing.do("start")
     assert datetime.datetime.fromisoformat(mailing.wait_state("sending")["startedAt"]) >= soon
     mailing.wait_calls(1)
-    desk.admin.put(f"{mailing.project}/customer-schema", {"tags": []})
+    desk.admin.put(f"{mailing.project}/customer-schema", {"tags": [], "confirm": True})
     assert mailing.wait_state("paused")["problem"] == "segmentOutdated"
     assert len(mailing.calls()) == 1
 

@@ -87,6 +87,8 @@ def test_things_are_made_and_changed(admin, desk, tmp_path):
     assert admin.json("agent", "set", made["id"], "openLimit:=3", "name=小威")["openLimit"] == 3
     token = tmp_path / "token"
     token.write_text("987654321:AA" + "x" * 30 + "\n")
+    desk.standin.post(
+        "/standin/bots", {"token": token.read_text().strip(), "username": f"made_{desk.id}_bot"})
     project = admin.json(
         "project", "create", "Made", f"made_{desk.id}_bot", "--bot-token-file", token)
     assert project["hasToken"] and project["name"] == "Made"
@@ -273,6 +275,7 @@ def test_a_configuration_goes_to_another_cluster_and_comes_twice_for_nothing(
         "utm": {"source": "mail"}, "prefer": {"agents": [desk.ids["Ana"]], "tags": []}})
     file = tmp_path / "configuration.json"
     assert "secrets and stored files are not exported" in admin("export", "--to", file)
+    assert file.stat().st_mode & 0o777 == 0o600
     document = json.loads(file.read_text())
     text = file.read_text()
     assert desk.token not in text and "password" not in text and "Secret" not in text

@@ -505,6 +505,7 @@ def test_a_webhook_gets_each_chat_in_order_and_its_method_is_run(nodes, standin)
 
     shop.admin.put(shop.url, {"token": shop.token})
     assert shop.status()["mode"] == "webhook"
+    nodes.standin.post(f"/standin/bots/{shop.bot}/revoke", {"token": shop.token + "new"})
     shop.admin.put(shop.url, {"token": shop.token + "new"})
     assert shop.status()["mode"] == "none"
 

@@ -105,11 +105,17 @@ def test_the_ten_checks_are_good_at_every_node(three_with_one_url):
 def test_the_bot_token_is_revoked_is_another_bots_or_telegram_does_not_say(three):
     desk = Desk(three, three.standin, ["Ana"], permissions=ALL, links=["poster"])
     expect(desk, "botToken", "ok")
+    # A wrong username can be saved only during an outage. It stays while the leader's watch fails.
+    faults = f"/standin/bots/{desk.bot}/faults"
+    desk.standin.post(
+        faults, {"method": "getWebhookInfo", "effect": "fail", "code": 502, "count": 1000})
+    desk.standin.post(faults, {"method": "getMe", "effect": "fail", "code": 502})
     desk.admin.put(f"/api/v1/projects/{desk.id}", {"botUsername": "another_bot"})
     expect(desk, "botToken", "problem", f"@{desk.bot}", "@another_bot")
     found = expect(desk, "links", "problem", "poster", "@another_bot")
     assert found["evidence"][0]["link"]["name"] == "poster"
     desk.admin.put(f"/api/v1/projects/{desk.id}", {"botUsername": desk.bot})
+    request(desk.standin.url, "DELETE", faults)
     desk.standin.post(f"/standin/bots/{desk.bot}/faults", {
         "method": "getMe", "effect": "delay", "milliseconds": 7000})
     hurried(desk, lambda: expect(desk, "botToken", "unknown", "no response for 5 seconds"), 5)

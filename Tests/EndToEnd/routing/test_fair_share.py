@@ -104,7 +104,7 @@ def test_a_period_whose_leads_retention_has_deleted_has_a_gap(new_desk):
     desk.open_consoles()
     lead = act(desk, "Ana", arrives(desk), "complete")
     assert (report(desk), gaps(desk)) == ({"Ana": (1, 1)}, [])
-    desk.admin.put(desk.project, {"sessionRetentionSeconds": 1})
+    desk.admin.put(desk.project, {"sessionRetentionSeconds": 1, "confirm": True})
     wait_until("the session is deleted", lambda: report(desk) == {})
     assert gaps(desk) == ["deleted"]
     assert gaps(desk, to=lead["openedAt"]) == []

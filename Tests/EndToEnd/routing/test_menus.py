@@ -376,7 +376,7 @@ def test_the_report_outlasts_eviction_erasure_and_a_rebuild_but_not_retention(ne
     cluster.start()
     assert report(desk) == expected
 
-    desk.admin.put(desk.project, {"sessionRetentionSeconds": 1})
+    desk.admin.put(desk.project, {"sessionRetentionSeconds": 1, "confirm": True})
     cluster.advance_until("the open conversations remain", lambda: report(desk) == (
         2, {"main": {"reached": 1}, "faq": {"reached": 1, "handedOver": 1}}))
 

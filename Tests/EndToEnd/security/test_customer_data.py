@@ -522,7 +522,7 @@ def erase(customer):
 
 
 def expire(customer):
-    customer.desk.admin.put(customer.project, {"sessionRetentionSeconds": 1})
+    customer.desk.admin.put(customer.project, {"sessionRetentionSeconds": 1, "confirm": True})
 
 
 def wait_unknown(customer):

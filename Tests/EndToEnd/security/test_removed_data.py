@@ -34,7 +34,7 @@ def test_the_values_of_a_removed_field_leave_every_file(new_cluster):
     assert_stored(cluster, markers)
 
     # The node restarts before or during the purge, and must find the values by itself.
-    desk.admin.put(schema, {"fields": FIELDS[:1]})
+    desk.admin.put(schema, {"fields": FIELDS[:1], "confirm": True})
     cluster[1].kill()
     cluster[1].start()
     cluster[1].wait_ready()
@@ -56,7 +56,7 @@ def test_a_removed_tag_leaves_the_events_that_wait(new_cluster):
         desk.admin.post(f"{customer.project}/hooks",
                         {"url": receiver.url, "events": ["customer.updated"]})
         desk.admin.patch(f"{customer.path}/profile", {"tags": ["vip", tag]})
-        desk.admin.put(schema, {"tags": [{"name": "vip"}]})
+        desk.admin.put(schema, {"tags": [{"name": "vip"}], "confirm": True})
         # Less than the call's timeout is skipped.
         cluster.advance_until("the event is sent without the tag", lambda: any(
             json.loads(call.body)["data"]["tags"]["current"] == ["vip"]

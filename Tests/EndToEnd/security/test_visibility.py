@@ -15,7 +15,7 @@ import signal
 import urllib.parse
 
 import pytest
-from api_description import operation_names
+from api_description import body_fields, operation_names
 from driver import telegram
 from driver.consoles import Consoles
 from driver.seeding import SECRET
@@ -121,8 +121,11 @@ def variants(world, method, path, start):
     }
     if method == "GET":
         return known.get(f"GET {path}", [{}, {"limit": 1}, {"limit": "x"}])
+    # An unknown field would be refused before the operation could reveal anything.
+    fields = body_fields(method, f"/api/v1{path}")
     return known.get(f"{method} {path}", [
-        {}, {"version": 99}, {"version": 2, "text": "Hello", "blocked": False, "name": "Ana"}])
+        {name: value for name, value in body.items() if name in fields} for body in (
+            {}, {"version": 99}, {"version": 2, "text": "Hello", "blocked": False, "name": "Ana"})])
 
 
 def operations():

@@ -71,7 +71,8 @@ def test_two_weeks_read_the_same_after_retention_and_a_restore(new_cluster, tmp_
     cluster.settle()
     before, clicks = reports(), clicks_on_disk(node)
     assert before["project"][0]["completed"] > 50 and before["links"][0][2]["completed"] > 0
-    admin.put(project, {"sessionRetentionSeconds": 2 * 86_400, "clickRetentionDays": 2})
+    admin.put(
+        project, {"sessionRetentionSeconds": 2 * 86_400, "clickRetentionDays": 2, "confirm": True})
 
     def sources():
         report = admin.get(f"{project}/links/report", by="source", **span)
@@ -126,7 +127,7 @@ def test_undo_and_reply_targets_before_and_after_retention(new_cluster, standin)
     assert figures() == [(2, 1, 1), (1, 0, 1), (1, 1, 0)]
     wait_until("the reply is sent", lambda: any(
         item.get("delivery") == "sent" for item in desk.admin.history(session["id"])))
-    desk.admin.put(project, {"sessionRetentionSeconds": 1})
+    desk.admin.put(project, {"sessionRetentionSeconds": 1, "confirm": True})
     desk.cluster.advance_until("the session is deleted", lambda: is_gone(desk, session))
     assert figures() == [(2, 1, 1), (1, 0, 1), (1, 1, 0)]
     assert table(desk.admin, f"{project}/numbers?format=csv")[0]["targetShare"] == "1.0"

@@ -36,7 +36,7 @@ def test_retention_frees_disk_space_on_every_node_and_in_backups(new_cluster):
     cluster.settle()
     # All sessions must expire together, because a node keeps a later remainder of under 1 MiB.
     cluster.advance(2)
-    desk.admin.put(f"/api/v1/projects/{desk.id}", {"sessionRetentionSeconds": 1})
+    desk.admin.put(f"/api/v1/projects/{desk.id}", {"sessionRetentionSeconds": 1, "confirm": True})
 
     def is_returned(node):
         # The file has had its full length since the checkpoint that precedes the holes.

@@ -34,7 +34,8 @@ def rows(node):
 
 
 def retain(desk, seconds):
-    return desk.admin.put(f"/api/v1/projects/{desk.id}", {"sessionRetentionSeconds": seconds})
+    return desk.admin.put(
+        f"/api/v1/projects/{desk.id}", {"sessionRetentionSeconds": seconds, "confirm": True})
 
 
 def latest(desk, user):

@@ -26,3 +26,26 @@ def operation_names():
         if found[2]:
             names.append(f"{found[2].upper()} {path}")
     return names
+
+
+def resolved(node):
+    """What a reference points to, or the node itself."""
+    while "$ref" in node:
+        node = functools.reduce(dict.get, node["$ref"].split("/")[1:], description())
+    return node
+
+
+def _json_body(method, path):
+    """The schema of an operation's JSON body; None if it takes none."""
+    body = resolved(description()["paths"][path][method.lower()].get("requestBody", {}))
+    return body.get("content", {}).get("application/json", {}).get("schema")
+
+
+def body_fields(method, path):
+    """The names of the fields at the top of an operation's body."""
+    def names(schema):
+        schema = resolved(schema)
+        parts = [each for kind in ("allOf", "anyOf", "oneOf") for each in schema.get(kind, [])]
+        return set(schema.get("properties", {})).union(*map(names, parts))
+
+    return names(_json_body(method, path) or {})

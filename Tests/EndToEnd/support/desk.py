@@ -33,6 +33,9 @@ class Desk:
         if not hasattr(cluster, "admin"):
             cluster.admin = administrator(cluster.nodes[0].url, cluster.admin_password, tls)
             cluster.admin.seen = Seen()
+        # A node refuses a token that Telegram does not know.
+        if server := standin or getattr(cluster, "standin", None):
+            server.post("/standin/bots", {"token": self.token, "username": self.bot})
         self.seeded = seed(
             cluster.admin, agents,
             project={"botUsername": self.bot, "token": self.token, **(project or {})},
@@ -47,8 +50,6 @@ class Desk:
         _desks.add(self)
         if hasattr(cluster, "before_step"):
             cluster.before_step.append(self.keep_consoles_open)
-        if standin:
-            standin.post("/standin/bots", {"token": self.token, "username": self.bot})
         self.wait_known()
 
     def wait_known(self):

@@ -117,7 +117,7 @@ def use_menu(cluster, standin):
     admin.post(f"{project.url}/segments", {"name": "VIPs", "filter": {"tags": ["VIP"]}})
     fields = [only(each, ("key", "label", "type")) for each in admin.get(schema)["fields"]]
     for tags in ([], [{"name": "VIP"}]):
-        admin.put(schema, {"fields": fields, "tags": tags})
+        admin.put(schema, {"fields": fields, "tags": tags, "confirm": True})
     return project.made("segments")
 
 

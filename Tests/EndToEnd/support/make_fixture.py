@@ -121,7 +121,7 @@ def use_level_3(desk):
     """Rows that need level 3, apart from the project whose sessions `facts_of` lists."""
     admin = desk.admin
     admin.put("/api/v1/me/preferences", {"preferences": {"theme": "dark"}})
-    other = Desk(desk.cluster, None, ["Joe", "Kim"], links=["old"])
+    other = Desk(desk.cluster, desk.standin, ["Joe", "Kim"], links=["old"])
     path = f"/api/v1/projects/{other.id}"
     admin.put(path, {"sessionRetentionSeconds": 7_776_000, "hours": {
         "zone": "Europe/Vienna", "week": [{"day": "fri", "from": "21:00", "to": "02:00"}],

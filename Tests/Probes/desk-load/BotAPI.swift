@@ -68,6 +68,10 @@ final class BotAPI {
         switch path[1] {
         case "sendMessage": return sendMessage(request.body, bot: path[0])
         case "getWebhookInfo": return success(#"{"url":"","pending_update_count":0}"#)
+        case "getMe":
+            // The names that Tests/Benchmarks/desk_cluster.py gives to its bots.
+            let id = Int64(path[0].string.dropFirst("bot".count).prefix { $0 != ":" }) ?? 0
+            return success(#"{"id":\#(id),"username":"support_\#(id - 100_000_000)_bot"}"#)
         default: return failure(404, "Not Found")
         }
     }

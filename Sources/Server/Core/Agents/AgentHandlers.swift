@@ -26,7 +26,7 @@ struct AgentHandlers: Handlers {
             respondAgent(try call.id(0, as: AgentID.self), call)
         }
         routes.api(.put, "/agents/*", scope: .manage, dryRun: true, updateAgent)
-        routes.api(.post, "/agents/*/offline", scope: .manage, forceOffline)
+        routes.api(.post, "/agents/*/offline", scope: .manage, hasBody: false, forceOffline)
     }
 
     func respondAgent(_ id: AgentID, _ call: APICall) {
@@ -39,7 +39,7 @@ struct AgentHandlers: Handlers {
     private func createAgent(_ call: APICall) throws(Problem) {
         guard call.caller.isAdmin else { throw .forbidden }
         let body = try call.body(API.AgentBody.self)
-        try call.exchange.report(UnknownFields(ignored: body.fieldsOfChange))
+        if let field = body.fieldsOfChange.first { throw .unsettableField(field) }
         let login = try API.checkedLogin(body.login)
         let name = try API.checked(body.name, "name", 1...100)
         let password = try API.checkedPassword(body.password)
@@ -76,7 +76,7 @@ struct AgentHandlers: Handlers {
         // Agents may change their own password and name; the rest is an administrator's.
         guard call.caller.isAdmin || body.touchesOnlyOwnFields else { throw .forbidden }
         if let login = body.login, Text(login) != agent.login {
-            try call.exchange.report(UnknownFields(ignored: ["login"]))
+            throw .unsettableField("login")
         }
         var change = AgentChange()
         if body.name != nil { change.name = try API.checked(body.name, "name", 1...100) }

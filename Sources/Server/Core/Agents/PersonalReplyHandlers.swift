@@ -8,7 +8,9 @@ import Wire
 struct PersonalReplyHandlers: Handlers {
     let context: APIContext
 
-    private struct Body: Decodable {
+    private struct Body: Decodable, HasReadOnlyFields {
+        static let readOnlyFields: Set<String> = ["id"]
+
         var name: String
         var text: String
     }

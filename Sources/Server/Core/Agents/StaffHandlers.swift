@@ -14,7 +14,9 @@ struct StaffHandlers: Handlers {
         var url: String
         var expires: String
     }
-    private struct ColleagueBody: Decodable {
+    private struct ColleagueBody: Decodable, HasReadOnlyFields {
+        static let readOnlyFields: Set<String> = ["telegramId", "source", "since", "isActive"]
+
         var name: String?
         var username: String?
         var agent: String?

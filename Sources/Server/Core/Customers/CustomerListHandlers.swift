@@ -196,9 +196,7 @@ extension APICall {
                 throw .invalidParameter("filter", .format, "must be a JSON object.")
             }
             func decoded() throws(Problem) -> CustomerFilter {
-                let (body, unknown) = try JSON.decodeTracking(API.FilterBody.self, from: bytes)
-                if let problem = unknown.problem { throw problem }
-                return try body.checked()
+                try JSON.decode(API.FilterBody.self, from: bytes).checked()
             }
             return try API.within("filter", decoded())
         }

@@ -79,7 +79,7 @@ struct LinkHandlers: Handlers {
         let body = try call.body(API.LinkBody.self)
         var settings = link.settings
         if let project = body.project, project != "\(settings.project)" {
-            try call.exchange.report(UnknownFields(ignored: ["project"]))
+            throw .unsettableField("project")
         }
         if let code = body.code, Text(code) != settings.code {
             settings.code = try API.checkedCode(code)

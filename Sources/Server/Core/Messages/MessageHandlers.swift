@@ -18,11 +18,13 @@ struct MessageHandlers: Handlers {
         routes.api(.delete, "/sessions/*/messages/*", scope: .sessions) { call throws(Problem) in
             try revise(.deletion, isConfirmed: true, call)
         }
-        routes.api(.post, "/outbox/*/resend", scope: .sessions) { call throws(Problem) in
+        routes.api(.post, "/outbox/*/resend", scope: .sessions, hasBody: false) {
+            call throws(Problem) in
             let id = try call.id(0, as: OutboxID.self)
             call.perform(.resend(id, by: call.caller.agent))
         }
-        routes.api(.post, "/outbox/*/dismiss", scope: .sessions) { call throws(Problem) in
+        routes.api(.post, "/outbox/*/dismiss", scope: .sessions, hasBody: false) {
+            call throws(Problem) in
             let id = try call.id(0, as: OutboxID.self)
             call.perform(.undelivered(.dismiss(id, by: call.caller.agent)))
         }

@@ -10,7 +10,7 @@ struct ReadMarkHandlers: Handlers {
     let marks: ReadMarks
 
     func addRoutes(to routes: Routes) {
-        routes.api(.post, "/sessions/*/read", scope: .sessions, markRead)
+        routes.api(.post, "/sessions/*/read", scope: .sessions, hasBody: false, markRead)
     }
 
     /// Marks the customer's last message as read, if the account allows it.

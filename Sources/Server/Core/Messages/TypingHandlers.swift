@@ -15,7 +15,7 @@ final class TypingHandlers: Handlers {
     }
 
     func addRoutes(to routes: Routes) {
-        routes.api(.post, "/sessions/*/typing", scope: .sessions, tellTyping)
+        routes.api(.post, "/sessions/*/typing", scope: .sessions, hasBody: false, tellTyping)
     }
 
     /// Lets the customer see that the session's agent is typing; what fails here is not said.

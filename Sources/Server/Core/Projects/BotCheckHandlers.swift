@@ -31,7 +31,7 @@ struct BotCheckHandlers: Handlers {
         let project = body.project.flatMap { Int64($0) }.map { ProjectID($0) }
         guard project.map({ call.mayManage($0) }) ?? call.caller.isAdmin else { throw .forbidden }
         guard let token = BotToken.extract(from: Text(body.token.plain)) else {
-            throw Self.invalidToken("The text contains no bot token.", .format)
+            throw .invalidToken("The text contains no bot token.", .format)
         }
         try call.hold(quota)
         botInquiries.identify(token: token) { result in
@@ -40,7 +40,7 @@ struct BotCheckHandlers: Handlers {
                 call.respond(
                     Bot(id: "\(bot.id)", username: bot.username.string, name: bot.name.string))
             case .failure(let error) where error.failure.cause == .unauthorized:
-                call.respond(Self.invalidToken("Telegram rejected the bot token.", .reference))
+                call.respond(Problem.tokenRejected)
             case .failure(let error):
                 var problem = error.problem(note: "The token could not be checked.")
                 // The advice for the other causes is about webhooks and polling.
@@ -50,12 +50,5 @@ struct BotCheckHandlers: Handlers {
                 call.respond(problem)
             }
         }
-    }
-
-    private static func invalidToken(_ detail: String, _ rule: Problem.Rule) -> Problem {
-        Problem(
-            422, "invalid_token", "Invalid bot token", detail: detail,
-            hint: "Copy the whole token from BotFather; it looks like 123456:ABC-DEF.", rule: rule,
-            field: "token")
     }
 }

@@ -21,4 +21,13 @@ extension Problem {
     static let noBotToken = Problem.invalid(
         "The project has no bot token, or this cluster cannot decrypt its secrets.", .state,
         hint: "Set the bot token and the webhook secret first.")
+
+    static let tokenRejected = invalidToken("Telegram rejected the bot token.", .reference)
+
+    static func invalidToken(_ detail: String, _ rule: Rule) -> Problem {
+        Problem(
+            422, "invalid_token", "Invalid bot token", detail: detail,
+            hint: "Copy the whole token from BotFather; it looks like 123456:ABC-DEF.", rule: rule,
+            field: "token")
+    }
 }

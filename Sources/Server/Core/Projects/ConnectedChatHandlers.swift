@@ -23,7 +23,8 @@ struct ConnectedChatHandlers: Handlers {
             let chat = try managedChat(call)
             decide(.configure(try options(of: chat, call)), chat, call)
         }
-        routes.api(.post, path + "/*/decline", scope: .manage) { call throws(Problem) in
+        routes.api(.post, path + "/*/decline", scope: .manage, hasBody: false) {
+            call throws(Problem) in
             decide(.decline, try managedChat(call), call)
         }
         routes.api(.delete, path + "/*", scope: .manage) { call throws(Problem) in

@@ -43,7 +43,7 @@ struct LifecycleHandlers: Handlers {
         routes.api(.post, path + "/archive", scope: .manage, dryRun: dryRun) {
             call throws(Problem) in try archive(try target(call), call)
         }
-        routes.api(.post, path + "/restore", scope: .manage, dryRun: dryRun) {
+        routes.api(.post, path + "/restore", scope: .manage, hasBody: false, dryRun: dryRun) {
             call throws(Problem) in submit(.active, of: try target(call), call)
         }
         routes.api(.delete, path, scope: .manage) { call throws(Problem) in
@@ -56,7 +56,7 @@ struct LifecycleHandlers: Handlers {
         if case .project(let id) = target, state.lifecycle(of: target) == .active,
             state.openCount(in: id) > 0, body.confirm != true
         {
-            throw Self.needsConfirmation(
+            throw .needsConfirmation(
                 "Archiving completes the project's open sessions (\(state.openCount(in: id))).",
                 hint: "Complete the sessions first, or repeat the request with \"confirm\": true "
                     + "(`roundhouse project archive --confirm`).")
@@ -67,7 +67,7 @@ struct LifecycleHandlers: Handlers {
     private func delete(_ target: Archivable, _ call: APICall) throws(Problem) {
         guard state.lifecycle(of: target) != nil else { throw .notFound }
         guard call.parameter("confirm") == "true" else {
-            throw Self.needsConfirmation(
+            throw .needsConfirmation(
                 "Deleting cannot be undone.",
                 hint: "Repeat the request with ?confirm=true (--confirm on the command line).")
         }
@@ -108,12 +108,6 @@ struct LifecycleHandlers: Handlers {
         case .project(let id): projects.botCheck(restoring: id)
         case .link, .agent: nil
         }
-    }
-
-    private static func needsConfirmation(_ detail: String, hint: String) -> Problem {
-        Problem(
-            422, "needs_confirmation", "Confirmation required",
-            detail: "\(detail) Nothing was changed.", hint: hint)
     }
 }
 

@@ -10,6 +10,7 @@ import Wire
 struct ProjectHandlers: Handlers {
     let context: APIContext
     let hours: HoursResolver
+    let verifier: BotVerifier
 
     func addRoutes(to routes: Routes) {
         routes.api(.get, "/projects", scope: .read) { call throws(Problem) in
@@ -43,18 +44,30 @@ struct ProjectHandlers: Handlers {
     private func createProject(_ call: APICall) throws(Problem) {
         guard call.caller.isAdmin else { throw .forbidden }
         let body = try call.body(API.ProjectBody.self)
-        var settings = ProjectSettings.standard(name: "", botUsername: "")
+        var standard = ProjectSettings.standard(name: "", botUsername: "")
         guard body.name != nil else { throw .invalidField("name", .required, "is missing.") }
-        guard body.botUsername != nil else {
+        guard body.botUsername != nil || body.token != nil else {
             throw .invalidField("botUsername", .required, "is missing.")
         }
         if body.webhookSecret == nil {
             let secret = Text(Base64URL.string(SecureRandom.bytes(32)))
-            settings.sealedSecret = secrets.seal(secret, for: .webhookSecret)
-            settings.intake = .polling
+            standard.sealedSecret = secrets.seal(secret, for: .webhookSecret)
+            standard.intake = .polling
         }
-        try body.apply(to: &settings, secrets: secrets)
-        recordBotID(of: body.token, in: &settings)
+        let wanted = try applying(body, to: standard)
+        try verifier.verify(body, for: nil, call) { username throws(Problem) in
+            var settings = wanted
+            if let username { settings.botUsername = username }
+            guard !settings.botUsername.isEmpty else {
+                throw .invalidField(
+                    "botUsername", .required, "is missing, and Telegram could not be asked for it.",
+                    hint: "Give the bot's username, or try again later.")
+            }
+            create(settings, call)
+        }
+    }
+
+    private func create(_ settings: ProjectSettings, _ call: APICall) {
         let command = Command.createProject(by: call.caller.agent, settings)
         let check = botCheck(settings, for: nil)
         call.submit(command, unless: check, refused: Self.botProblem) { id in
@@ -69,16 +82,36 @@ struct ProjectHandlers: Handlers {
     private func updateProject(_ call: APICall) throws(Problem) {
         let project = try call.managedProject()
         let body = try call.body(API.ProjectBody.self)
-        var settings = project.settings
-        try refuseOtherBot(body.token, than: settings)
-        try body.apply(to: &settings, secrets: secrets)
-        recordBotID(of: body.token, in: &settings)
+        let wanted = try applying(body, to: project.settings)
+        let loss = LossCount(call, in: project, settings: wanted)
+        try loss.requireConfirmation(body.confirm, toChange: .project) { () throws(Problem) in
+            try verifier.verify(body, for: project, call) { username throws(Problem) in
+                // The checks take time, in which other settings may have changed.
+                let current = state.project(project.id) ?? project
+                var settings = try applying(body, to: current.settings)
+                if let username { settings.botUsername = username }
+                update(current, to: settings, call)
+            }
+        }
+    }
+
+    private func update(_ project: Project, to settings: ProjectSettings, _ call: APICall) {
         let command = Command.updateProject(project.id, by: call.caller.agent, settings)
         let check = botCheck(settings, for: project)
         call.submit(command, unless: check, refused: Self.botProblem) { _ in
             if let project = state.project(project.id) { hours.resolve(project) }
             respondProject(project.id, call)
         }
+    }
+
+    private func applying(
+        _ body: API.ProjectBody, to old: ProjectSettings
+    ) throws(Problem) -> ProjectSettings {
+        var settings = old
+        try refuseOtherBot(body.token, than: settings)
+        try body.apply(to: &settings, secrets: secrets)
+        recordBotID(of: body.token, in: &settings)
+        return settings
     }
 
     /// A project stays with its bot: customers, chats and links are that bot's. The bot's number is

@@ -29,7 +29,8 @@ struct SearchHandlers: Handlers {
 
     func addRoutes(to routes: Routes) {
         routes.api(.get, "/search", scope: .read, search)
-        routes.api(.post, "/search/rebuild", scope: .manage) { call throws(Problem) in
+        routes.api(.post, "/search/rebuild", scope: .manage, hasBody: false) {
+            call throws(Problem) in
             guard call.caller.isAdmin else { throw .forbidden }
             rebuildSearch(call)
         }

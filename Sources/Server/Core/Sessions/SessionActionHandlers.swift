@@ -8,11 +8,6 @@ import Wire
 struct SessionActionHandlers: Handlers {
     let context: APIContext
 
-    /// With the field `seen`, a request refuses to bury a message that its caller has not read.
-    private struct SeenBody: Decodable {
-        var version: Int64?
-        var seen: String?
-    }
     private struct SnoozeBody: Decodable {
         var version: Int64?
         var seen: String?
@@ -51,7 +46,7 @@ struct SessionActionHandlers: Handlers {
     ) {
         routes.api(.post, "/sessions/*/\(verb)", scope: .sessions) { call throws(Problem) in
             let session = try call.changeableSession()
-            let body = try call.body(SeenBody.self)
+            let body = try call.body(API.Versioned.self)
             let version = try call.version(body.version)
             let command = try command(ifSeen: body.seen) {
                 make(session, call.caller.agent, version, $0)

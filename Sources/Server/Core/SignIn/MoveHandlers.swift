@@ -15,7 +15,7 @@ struct MoveHandlers: Handlers {
     let signIns: SignInHandlers
 
     func addRoutes(to routes: Routes) {
-        routes.api(.post, "/me/move", scope: .sessions, giveTicket)
+        routes.api(.post, "/me/move", scope: .sessions, hasBody: false, giveTicket)
         routes.unauthenticated(.post, "/api/v1/sign-in/move") { exchange in
             context.whenNewEnough(exchange) { result in
                 do throws(Problem) {

@@ -41,7 +41,7 @@ struct PasswordLinkHandlers: Handlers {
     }
 
     func addRoutes(to routes: Routes) {
-        routes.api(.post, "/agents/*/invitation", scope: .manage, invite)
+        routes.api(.post, "/agents/*/invitation", scope: .manage, hasBody: false, invite)
         routes.unauthenticated(.post, "/api/v1/sign-in/link/check", check)
         routes.unauthenticated(.post, "/api/v1/sign-in/link", redeem)
     }

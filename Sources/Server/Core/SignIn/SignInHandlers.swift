@@ -20,7 +20,8 @@ struct SignInHandlers: Handlers {
 
     func addRoutes(to routes: Routes) {
         routes.unauthenticated(.post, "/api/v1/sign-in", signIn)
-        routes.api(.post, "/sign-out", scope: .manage, beforeEnrolment: true, signOut)
+        routes.api(
+            .post, "/sign-out", scope: .manage, hasBody: false, beforeEnrolment: true, signOut)
     }
 
     private func signIn(_ exchange: Exchange) throws(Problem) {

@@ -40,7 +40,11 @@ struct TwoFactorHandlers: Handlers {
         var code: String?
     }
     private struct RecoveryCodes: Encodable { var recoveryCodes: [String] }
-    private struct PolicyChange: Decodable { var required: Bool }
+    private struct PolicyChange: Decodable, HasReadOnlyFields {
+        static let readOnlyFields: Set<String> = ["notEnrolled"]
+
+        var required: Bool
+    }
     private struct Policy: Encodable {
         var required: Bool
         /// Active accounts without a second factor, except those that use only company sign-in.
@@ -50,7 +54,8 @@ struct TwoFactorHandlers: Handlers {
     func addRoutes(to routes: Routes) {
         routes.api(.get, "/me/two-factor", scope: .read, beforeEnrolment: true, showStatus)
         routes.api(
-            .post, "/me/two-factor/secret", scope: .sessions, beforeEnrolment: true, suggestSecret)
+            .post, "/me/two-factor/secret", scope: .sessions, hasBody: false, beforeEnrolment: true,
+            suggestSecret)
         routes.api(.post, "/me/two-factor", scope: .sessions, beforeEnrolment: true, enrol)
         routes.api(.post, "/me/two-factor/disable", scope: .sessions, disableTwoFactor)
         routes.api(.post, "/me/recovery-codes", scope: .sessions, replaceRecoveryCodes)

@@ -13,7 +13,6 @@ struct BotTestHandlers: Handlers {
     let watch: BotTestWatch
     private let quota = Quota("connection tests", each: 2, total: 8)
 
-    private struct Body: Decodable {}
     private struct Latest: Encodable { @Null var test: BotTestView? }
     private struct Started: Encodable {
         var test: BotTestView
@@ -22,7 +21,7 @@ struct BotTestHandlers: Handlers {
 
     func addRoutes(to routes: Routes) {
         routes.api(.get, "/projects/*/bot-test", scope: .read, showTest)
-        routes.api(.post, "/projects/*/bot-test", scope: .manage, startTest)
+        routes.api(.post, "/projects/*/bot-test", scope: .manage, hasBody: false, startTest)
     }
 
     private func showTest(_ call: APICall) throws(Problem) {
@@ -32,7 +31,6 @@ struct BotTestHandlers: Handlers {
 
     private func startTest(_ call: APICall) throws(Problem) {
         let project = try call.activeProject()
-        _ = try call.body(Body.self)
         guard secrets.botToken(of: project) != nil else { throw Problem.noBotToken }
         try call.hold(quota)
         // This node may not know yet of a change of the token or the webhook.

@@ -40,18 +40,21 @@ struct BroadcastHandlers: Handlers {
                 .broadcast(.remove(id, by: call.caller.agent)), refused: { problem($0, of: id) })
         }
         routes.api(.get, path + "/*/estimate", scope: .read, estimate)
-        routes.api(.post, path + "/*/start", scope: .manage, startBroadcast)
-        routes.api(.post, path + "/*/pause", scope: .manage) { call throws(Problem) in
+        routes.api(.post, path + "/*/start", scope: .manage, hasBody: false, startBroadcast)
+        routes.api(.post, path + "/*/pause", scope: .manage, hasBody: false) {
+            call throws(Problem) in
             let id = try broadcast(call).id
             submit(.pause(id, by: call.caller.agent), for: id, call)
         }
-        routes.api(.post, path + "/*/resume", scope: .manage) { call throws(Problem) in
+        routes.api(.post, path + "/*/resume", scope: .manage, hasBody: false) {
+            call throws(Problem) in
             let broadcast = try broadcast(call)
             moderate(broadcast.content, in: broadcast.project, call) {
                 submit(.resume(broadcast.id, by: call.caller.agent), for: broadcast.id, call)
             }
         }
-        routes.api(.post, path + "/*/cancel", scope: .manage) { call throws(Problem) in
+        routes.api(.post, path + "/*/cancel", scope: .manage, hasBody: false) {
+            call throws(Problem) in
             let id = try broadcast(call).id
             submit(.cancel(id, by: call.caller.agent), for: id, call)
         }

@@ -17,8 +17,9 @@ struct MenuHandlers: Handlers {
         }
         routes.api(.put, "/projects/*/menu/draft", scope: .manage, dryRun: true, saveMenuDraft)
         routes.api(.post, "/projects/*/menu/check", scope: .manage, dryRun: true, checkMenu)
-        routes.api(.post, "/projects/*/menu/publish", scope: .manage, publishMenu)
-        routes.api(.post, "/projects/*/menu/unpublish", scope: .manage) { call throws(Problem) in
+        routes.api(.post, "/projects/*/menu/publish", scope: .manage, hasBody: false, publishMenu)
+        routes.api(.post, "/projects/*/menu/unpublish", scope: .manage, hasBody: false) {
+            call throws(Problem) in
             let project = try call.managedProject().id
             call.submit(.menu(.unpublish(project, by: call.caller.agent))) { _ in
                 respondMenu(of: project, call)

@@ -22,7 +22,8 @@ struct CustomerActionHandlers: Handlers {
         routes.api(.get, path + "/*", scope: .read) { call throws(Problem) in
             respond(try action(call).id, call)
         }
-        routes.api(.post, path + "/*/cancel", scope: .manage) { call throws(Problem) in
+        routes.api(.post, path + "/*/cancel", scope: .manage, hasBody: false) {
+            call throws(Problem) in
             let action = try action(call)
             call.submit(.customerAction(.end(action.id, of: action.project, by: call.caller.agent)))
             {
@@ -33,10 +34,7 @@ struct CustomerActionHandlers: Handlers {
 
     private func start(_ call: APICall) throws(Problem) {
         let project = try call.managedProject().id
-        // A misspelled condition that was ignored would select too many customers.
-        let (body, unknown) = try JSON.decodeTracking(
-            API.CustomerActionBody.self, from: call.exchange.request.body)
-        if let problem = unknown.problem { throw problem }
+        let body = try call.body(API.CustomerActionBody.self)
         let change = try body.change(in: state.customerSchema(of: project))
         let text = body.text?.unpadded ?? ""
         let limit = SearchHandlers.SearchLimits.textBytes

@@ -25,10 +25,18 @@ struct ProfileHandlers: Handlers {
     }
 
     private func setSchema(_ call: APICall) throws(Problem) {
-        let id = try call.managedProject().id
-        let schema = try call.body(API.CustomerSchemaBody.self).schema(of: id, in: state)
-        call.submit(.profile(.setSchema(id, by: call.caller.agent, schema))) { _ in
-            respondSchema(id, call)
+        let project = try call.managedProject()
+        let (id, body) = (project.id, try call.body(API.CustomerSchemaBody.self))
+        let wanted = try body.schema(of: id, in: state)
+        let removals = state.customerSchema(of: id).removals(by: wanted)
+        let loss = LossCount(call, in: project, removals: removals)
+        try loss.requireConfirmation(body.confirm, toChange: .customerSchema) {
+            () throws(Problem) in
+            // A list that the body lacks may have changed during the count.
+            let schema = call.dryRun == nil ? try body.schema(of: id, in: state) : wanted
+            call.submit(.profile(.setSchema(id, by: call.caller.agent, schema))) { _ in
+                respondSchema(id, call)
+            }
         }
     }
 

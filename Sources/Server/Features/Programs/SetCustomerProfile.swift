@@ -52,7 +52,7 @@ extension BotAPIHandler {
             members.append(JSONValue.Member(field, value))
         }
         let json = JSONValue.object(members).serialized()
-        return try JSON.decodeTracking(API.ProfileBody.self, from: json).0
+        return try JSON.decode(API.ProfileBody.self, from: json)
             .change(in: state.customerSchema(of: project))
     }
 }

@@ -13,7 +13,8 @@ struct PhoneHandlers: Handlers {
 
     func addRoutes(to routes: Routes) {
         routes.api(.put, "/me/phone-availability", scope: .sessions, setPhoneAvailability)
-        routes.api(.post, "/sessions/*/opened", scope: .sessions) { call throws(Problem) in
+        routes.api(.post, "/sessions/*/opened", scope: .sessions, hasBody: false) {
+            call throws(Problem) in
             let session = try call.changeableSession()
             call.submit(.phone(.opened(session, by: call.caller.agent)), changing: session)
         }

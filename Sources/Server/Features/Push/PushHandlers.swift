@@ -13,7 +13,7 @@ struct PushHandlers: Handlers {
         routes.api(.get, "/me/push", scope: .read, show)
         routes.api(.post, "/me/push/devices", scope: .sessions, register)
         routes.api(.delete, "/me/push/devices/*", scope: .sessions, remove)
-        routes.api(.post, "/me/push/devices/*/test", scope: .sessions, test)
+        routes.api(.post, "/me/push/devices/*/test", scope: .sessions, hasBody: false, test)
     }
 
     private func show(_ call: APICall) throws(Problem) {

@@ -27,9 +27,11 @@ struct ConversionHandlers: Handlers {
             let id = try managedDestination(call).id
             call.perform(.conversions(.remove(id, by: call.caller.agent)))
         }
-        routes.api(.post, path + "/*/test", scope: .manage, testDestination)
+        routes.api(.post, path + "/*/test", scope: .manage, hasBody: false, testDestination)
         routes.api(.get, path + "/*/deliveries", scope: .read, listConversionAttempts)
-        routes.api(.post, path + "/*/deliveries/*/resend", scope: .manage, resendConversion)
+        routes.api(
+            .post, path + "/*/deliveries/*/resend", scope: .manage, hasBody: false, resendConversion
+        )
         routes.api(.get, path + "/*/conversions.csv", scope: .read, downloadConversions)
     }
 

@@ -31,7 +31,8 @@ struct TranslationHandlers: Handlers {
             respondTranslationSettings(of: try call.managedProject().id, call)
         }
         routes.api(.put, "/projects/*/translation", scope: .manage, dryRun: true, configure)
-        routes.api(.post, "/projects/*/translation/test", scope: .manage, testTranslation)
+        routes.api(
+            .post, "/projects/*/translation/test", scope: .manage, hasBody: false, testTranslation)
     }
 
     /// Also works for translations that were stored before the cluster reached level 5.

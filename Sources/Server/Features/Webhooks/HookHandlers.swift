@@ -31,11 +31,12 @@ struct HookHandlers: Handlers {
             let id = try managedHook(call).id
             call.perform(.hooks(.removeHook(id, by: call.caller.agent)))
         }
-        routes.api(.post, "/hooks/*/secret", scope: .manage) { call throws(Problem) in
+        routes.api(.post, "/hooks/*/secret", scope: .manage, hasBody: false) {
+            call throws(Problem) in
             let hook = try managedHook(call)
             update(hook.id, hook.settings, secret: Self.newHookSecret(), call)
         }
-        routes.api(.post, "/hooks/*/ping", scope: .manage, ping)
+        routes.api(.post, "/hooks/*/ping", scope: .manage, hasBody: false, ping)
         routes.api(.get, "/hooks/*/deliveries", scope: .read, listDeliveries)
         routes.api(.get, "/hooks/*/attempts", scope: .read, listAttempts)
         routes.api(.delete, "/hooks/*/deliveries/*", scope: .manage, passOver)
@@ -208,7 +209,12 @@ extension API {
     }
 
     /// A new hook, or what changes of one.
-    struct HookBody: Decodable {
+    struct HookBody: Decodable, HasReadOnlyFields {
+        static let readOnlyFields: Set<String> = [
+            "id", "etag", "project", "createdAt", "waiting", "delivered", "givenUp", "dropped",
+            "failures", "nextTry", "lastDelivered", "lastFailed", "lastError", "secret",
+        ]
+
         var url: String?
         var events: [String]?
         var enabled: Bool?

@@ -6,7 +6,7 @@ import { loadStyles } from '../../lib/dom.js';
 import { loadTexts, locale, t } from '../../lib/i18n.js';
 import { fieldList } from './customerfields.js';
 import { tagList } from './customertags.js';
-import { countLoss } from './dataloss.js';
+import { confirmed, countLoss } from './dataloss.js';
 import { section, settingsForm } from './form.js';
 
 await Promise.all([loadTexts('schema'), loadStyles('/assets/admin/projects/customers.css')]);
@@ -26,15 +26,17 @@ function losses(stored, { fields = stored.fields, tags = stored.tags }) {
     return [...values, ...removed.map(({ name }) => t('schema.loss.tag', { name }))];
 }
 
-/** Asks before saving lists that remove something, and says how many values would go. */
+/** Asks before saving lists that remove something. Returns the request, or null to cancel. */
 async function confirmLosses(project, stored, changes) {
     const lost = losses(stored, changes);
-    if (!lost.length) return true;
+    if (!lost.length) return changes;
     const counts = await countLoss(project.id, { customerSchema: changes });
     const text = t('schema.loss.text', { list: LIST.format(lost) });
     const amount = counts
         ? t('schema.loss.count', { count: counts.values }) : t('schema.loss.uncounted');
-    return ask(t('schema.loss.title'), `${text} ${amount}`, t('schema.loss.confirm'));
+    const isAccepted = await ask(
+        t('schema.loss.title'), `${text} ${amount}`, t('schema.loss.confirm'));
+    return isAccepted ? confirmed(changes, counts) : null;
 }
 
 export async function customersTab({ project, reload }) {
@@ -50,8 +52,9 @@ export async function customersTab({ project, reload }) {
                 form.track('tags', tagList(data.tags, project, pools.data.items))),
         ],
         save: async (changes) => {
-            if (!await confirmLosses(project, data, changes)) return false;
-            ({ data } = await put(path, changes, data.etag));
+            const body = await confirmLosses(project, data, changes);
+            if (!body) return false;
+            ({ data } = await put(path, body, data.etag));
             return true;
         },
     });

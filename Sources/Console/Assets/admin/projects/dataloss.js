@@ -14,3 +14,9 @@ export async function countLoss(project, settings) {
         return null;
     }
 }
+
+/** The request for changes whose loss the user has accepted. A count of zero confirms no loss. */
+export function confirmed(changes, counts) {
+    const isHarmless = counts && !counts.values && !counts.sessions && !counts.clicks;
+    return isHarmless ? changes : { ...changes, confirm: true };
+}

@@ -3,7 +3,7 @@
 import { ask } from '../../lib/dialog.js';
 import { locale, t } from '../../lib/i18n.js';
 import { DAY, line, period } from './controls.js';
-import { countLoss } from './dataloss.js';
+import { confirmed, countLoss } from './dataloss.js';
 import { section } from './form.js';
 import { projectForm, saveSettings } from './projectform.js';
 import { reject, textError } from './validation.js';
@@ -18,12 +18,12 @@ function inWords(seconds) {
         .format(seconds / size);
 }
 
-/** Asks before saving a retention period that deletes more than the current one. */
+/** Asks before a retention period becomes shorter. Returns the request, or null to cancel. */
 async function confirmDeletion(project, changes) {
     const { sessionRetentionSeconds, clickRetentionDays } = changes;
     const isShorter = (name) => changes[name] > 0 && changes[name] < (project[name] ?? Infinity);
     const [sessions, clicks] = ['sessionRetentionSeconds', 'clickRetentionDays'].map(isShorter);
-    if (!sessions && !clicks) return true;
+    if (!sessions && !clicks) return changes;
     const counts = await countLoss(project.id, { sessionRetentionSeconds, clickRetentionDays });
     const warnings = [
         sessions && t('projects.retention.sessions', { period: inWords(sessionRetentionSeconds) }),
@@ -33,7 +33,9 @@ async function confirmDeletion(project, changes) {
         !counts && t('projects.retention.uncounted'),
         t('projects.retention.final'),
     ].filter(Boolean);
-    return ask(t('projects.retention.title'), warnings.join(' '), t('projects.retention.confirm'));
+    const isAccepted = await ask(
+        t('projects.retention.title'), warnings.join(' '), t('projects.retention.confirm'));
+    return isAccepted ? confirmed(changes, counts) : null;
 }
 
 export function generalTab(view) {
@@ -54,8 +56,9 @@ export function generalTab(view) {
                 fields.row('clickRetentionDays', { ...clicks, value: () => clicks.value() / DAY })),
         ];
     }, async (changes) => {
-        if (!await confirmDeletion(view.project, changes)) return false;
-        return saveSettings(view, changes).catch((problem) => {
+        const body = await confirmDeletion(view.project, changes);
+        if (!body) return false;
+        return saveSettings(view, body).catch((problem) => {
             if (problem.code === 'already_exists') {
                 return reject(username.input, t('projects.error.botTaken'));
             }

@@ -1,8 +1,9 @@
 // The Messages tab: automatic messages, canned replies and session tags.
 
 import { get, put } from '../../lib/api.js';
+import { ask } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
-import { t } from '../../lib/i18n.js';
+import { locale, t } from '../../lib/i18n.js';
 import {
     formattedBox, formattingError, formattingOf, withFormatting, withLabelFor,
 } from '../formatted.js';
@@ -110,6 +111,13 @@ function request(changes, fields) {
     return body;
 }
 
+/** The names of the stored replies that `wanted` drops with files that no other reply has. */
+function droppedWithFiles(stored, wanted = stored) {
+    const kept = wanted.flatMap(({ files = [] }) => files.map(({ id }) => id));
+    return stored.filter(({ name, files = [] }) => !wanted.some((each) => each.name === name)
+        && files.some(({ id }) => !kept.includes(id))).map(({ name }) => name);
+}
+
 export async function messagesTab({ project, reload }) {
     const path = `/projects/${project.id}/desk`;
     const [desk, schema] = await Promise.all(
@@ -119,7 +127,16 @@ export async function messagesTab({ project, reload }) {
         build: (fields) => build(fields, data, project.id, schema.data), reload,
         save: async (changes, fields) => {
             const body = request(changes, fields);
+            const dropped = droppedWithFiles(data.cannedReplies, changes.cannedReplies);
+            if (dropped.length) {
+                const list = new Intl.ListFormat(locale).format(dropped);
+                body.confirm = await ask(t('projects.messages.filesLostTitle'),
+                    t('projects.messages.filesLostText', { list }),
+                    t('projects.retention.confirm'));
+                if (!body.confirm) return false;
+            }
             ({ data } = await put(`${path}?checkWallets=true`, body, data.etag));
+            return true;
         },
     });
 }
