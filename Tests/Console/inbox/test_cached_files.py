@@ -1,4 +1,4 @@
-"""The browser's cache does not give out a customer's file after the agent's access has ended."""
+"""The browser keeps no copy of a customer's file, and gets none after the agent's access ends."""
 
 import pytest
 from driver.waiting import wait_until
@@ -9,10 +9,12 @@ FETCH = """async (address) => {
     await response.blob();
     return response.status;
 }"""
+IS_CACHED = """(address) => fetch(address, {cache: 'only-if-cached', mode: 'same-origin'})
+    .then((response) => response.ok, () => false)"""
 
 
 @pytest.mark.parametrize("ending", ["sign-out", "erasure"])
-def test_a_cached_file_needs_access(office, ending):
+def test_a_file_is_not_cached_and_needs_access(office, ending):
     office.add_agent("Ana")
     page = office.desk_of("Ana")
     project, user = f"/api/v1/projects/{office.project}", next(office.numbers)
@@ -23,6 +25,7 @@ def test_a_cached_file_needs_access(office, ending):
     read_session(page, "Marta")
     file = page.locator(".message a[href*='/file']").first.get_attribute("href")
     assert [page.evaluate(FETCH, file) for _ in range(2)] == [200, 200]
+    assert not page.evaluate(IS_CACHED, file)
 
     if ending == "erasure":
         office.admin.send("DELETE", f"{project}/customers/{user}")

@@ -73,7 +73,7 @@ def test_a_file_is_never_a_page_of_the_console(desk):
     plain, encoded = headers["Content-Disposition"].split("; filename*=UTF-8''")
     assert plain.startswith("attachment; filename=\"na")
     assert urllib.parse.unquote(encoded) == "naïve \"x\".html"
-    assert headers["Cache-Control"] == "private, no-cache"
+    assert headers["Cache-Control"] == "no-store"
     assert desk.token.split(":")[1] not in str(headers)
 
 

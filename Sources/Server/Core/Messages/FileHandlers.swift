@@ -17,8 +17,8 @@ struct FileHandlers: Handlers {
         routes.api(.get, "/sessions/*/messages/*/file", scope: .read, file)
     }
 
-    /// A browser must revalidate its copy, because a sign-out or an erasure ends access at once.
-    private static let fileCaching = "private, no-cache"
+    /// Neither a sign-out nor an erasure could remove a copy from the browser's disk.
+    private static let fileCaching = "no-store"
     fileprivate static let fileVary = "Cookie, Authorization"
 
     /// What of a message is asked for.
