@@ -220,8 +220,14 @@ struct StateOpenTests {
     @Test func `a bad state file is put aside and missed afterwards`() throws {
         let node = try Installation(snapshot: 100, term: 4)
         let record = try node.install()
+        try FileManager.default.setAttributes(
+            [.modificationDate: Date(timeIntervalSince1970: 1)],
+            ofItemAtPath: node.directory.statePath(record))
         try node.directory.putAside(node.directory.statePath(record))
         try node.directory.putAside(node.directory.statePath(record))
+        let attributes = try FileManager.default.attributesOfItem(
+            atPath: node.directory.badStatePath)
+        #expect(try #require(attributes[.modificationDate] as? Date).timeIntervalSinceNow > -3600)
         #expect(node.files == ["lock", "log.db", "bad-state.db"])
         failure(.corrupt) { _ = try node.start() }
         let copy = try Installation(snapshot: 120, term: 4)

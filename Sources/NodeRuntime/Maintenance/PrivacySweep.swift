@@ -1,4 +1,5 @@
 import Base
+import Glibc
 import Jobs
 import Raft
 import Routing
@@ -6,7 +7,8 @@ import Storage
 import Transport
 
 /// Periodically removes the remaining copies of deleted and discarded customer data from this
-/// node's files: expired log entries, old pages in WAL files, and an old snapshot.
+/// node's files: expired log entries, old pages in WAL files, an old snapshot, and a corrupt state
+/// file that was kept for diagnosis.
 ///
 /// A sweep depends only on the log and the state, so it needs no record of earlier sweeps, and
 /// its cost does not grow with the number of deletions. Loop's thread only.
@@ -25,6 +27,8 @@ final class PrivacySweep: Job, @unchecked Sendable {  // other threads only carr
         static let overtaken: Int64 = 100_000_000
         /// The pause after a sweep is at least this many times as long as examining took.
         static let restParts: Int64 = 10
+        /// No erasure reaches `bad-state.db`, so it is kept only as long as the default backups.
+        static let badStateSeconds = 4 * 86_400
     }
 
     private unowned let node: any StoreContext
@@ -108,6 +112,18 @@ final class PrivacySweep: Job, @unchecked Sendable {  // other threads only carr
         stores.indexer.resume()
         stores.reportIndexer.emptyWAL(after: stores.state.writtenIndex.rawValue)
         stores.keeper.expire(at: node.logTime, applied: node.appliedIndex.rawValue)
+        expireBadState()
+    }
+
+    private func expireBadState() {
+        let path = node.stores.directory.badStatePath
+        // Deleting a large file takes time. If the pool is full, the next sweep tries again.
+        _ = node.workers.snapshots.submit(on: node.loop) {
+            var status = stat()
+            guard stat(path, &status) == 0 else { return }
+            if time(nil) - status.st_mtim.tv_sec >= Limits.badStateSeconds { removeFile(path) }
+        } completion: { _ in
+        }
     }
 }
 

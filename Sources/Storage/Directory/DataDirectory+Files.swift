@@ -76,13 +76,18 @@ extension DataDirectory {
         guard access(stateFile, F_OK) == 0 else { return }
         // Its WAL belongs to it; a reader who examines the file needs both.
         for end in [""] + DataDirectory.sideEnds {
-            unlink(path + "/bad-state.db" + end)
+            unlink(badStatePath + end)
             if access(stateFile + end, F_OK) == 0 {
-                try renameFile(stateFile + end, path + "/bad-state.db" + end)
+                try renameFile(stateFile + end, badStatePath + end)
             }
         }
+        // Its age counts from now, however long the node was stopped.
+        utimensat(AT_FDCWD, badStatePath, nil, 0)
         try syncDirectory(of: stateFile)
     }
+
+    /// The state file that was last put aside.
+    public var badStatePath: String { path + "/bad-state.db" }
 
     /// Every name in the directory.
     func names() throws(StorageError) -> [String] {

@@ -1,6 +1,8 @@
 """Rows that go bad, or vanish, under a node: found by reading or by the scrub, and replaced."""
 
+import os
 import sqlite3
+import time
 import urllib.request
 
 import pytest
@@ -182,6 +184,16 @@ def test_a_node_alone_makes_its_rows_anew_from_a_whole_log(new_cluster):
     wait_until("it is repaired", lambda: is_repaired(desk, node, before), 30)
     assert (node.data / "bad-state.db").exists()
     desk.close()
+
+
+def test_a_corrupt_state_file_is_deleted_four_days_after_it_was_put_aside(new_cluster):
+    node = new_cluster(nodes=1, changes={"limits": {"erasureMinutes": 0}})[1]
+    bad = node.data / "bad-state.db"
+    bad.write_text("An erased customer's message")
+    then = time.time() - 4 * 86_400 + 5
+    os.utime(bad, (then, then))
+    wait_until("its deletion", lambda: not bad.exists(), 30)
+    assert time.time() - then >= 4 * 86_400 - 1
 
 
 def test_a_node_alone_with_a_cut_log_serves_on_and_says_what_to_do(new_cluster):
