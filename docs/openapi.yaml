@@ -6,9 +6,9 @@ info:
   description: |
     Every node serves the same API. IDs are strings of digits. Times are RFC 3339 timestamps in UTC with milliseconds.
     Reports use the offsets of their `zone` parameter instead. Times in requests may have any offset and fraction.
-    Later releases may add fields to responses, so clients must ignore unknown fields. Unknown fields in a request body
-    are ignored and named in the `Roundhouse-Unknown-Fields` response header. With `Prefer: handling=strict`, they fail
-    with 422.
+    Later releases may add fields to responses, so clients must ignore unknown fields. An unknown field in a request
+    body fails with 422, but the read-only fields of a response can be sent back. To keep personal data out of proxies'
+    logs, query parameters can also be sent in the header `Roundhouse-Query`, encoded like a query string.
 
     A *manager* is a project member with the `manage` permission. Administrators have the `view` and `manage`
     permissions in every project.
@@ -3169,7 +3169,8 @@ paths:
         Starts erasing the customer's data on every node. Requires the `manage` permission.
 
         The request immediately completes the customer's open session, discards undelivered messages and lifts any
-        block. If the same Telegram user writes again, they are treated as a new customer.
+        block. If the same Telegram user writes again, they are treated as a new customer. An opt-out from broadcasts
+        stays, as a keyed hash of their Telegram ID.
 
         A background job then removes names, languages, tags, message content, private and team notes, locations,
         contacts, file IDs, start payloads and the text of matched moderation rules. A pseudonym replaces the Telegram
@@ -3459,7 +3460,10 @@ paths:
                         choice: {type: string, description: The removed choice.}
                         customers: {type: integer, description: The number of customers who have such a value.}
                   values: {type: integer, description: The sum of `customers` over all removals.}
-                  sessions: {type: integer, description: The completed sessions that only the present period keeps.}
+                  sessions:
+                    type: integer
+                    description: >-
+                      The completed sessions that only the present period keeps. For a period under a day, all count.
                   clicks: {type: integer, description: The clicks that would be deleted or lose their visitor's data.}
         '400': {$ref: '#/components/responses/Malformed'}
         '401': {$ref: '#/components/responses/NotSignedIn'}
@@ -6957,7 +6961,6 @@ paths:
           description: The request would succeed. Nothing was changed.
           headers:
             Roundhouse-Index: {$ref: '#/components/headers/Index'}
-            Roundhouse-Unknown-Fields: {$ref: '#/components/headers/UnknownFields'}
         '400': {$ref: '#/components/responses/Malformed'}
         '401': {$ref: '#/components/responses/NotSignedIn'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -8361,9 +8364,6 @@ components:
       description: >-
         The resource's version, a hyphen and a digest of the response body. `If-Match` compares only the version.
       schema: {type: string, pattern: '^"[0-9]+-[0-9a-f]+"$'}
-    UnknownFields:
-      description: The percent-encoded paths of up to ten fields of the request body that were ignored.
-      schema: {type: string}
     Index:
       description: The last log index that the responding node had applied.
       schema: {type: string, pattern: '^[0-9]+$'}
@@ -8587,7 +8587,7 @@ components:
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     Invalid:
       description: >-
-        A field or parameter is invalid (`invalid`, `private_address`), the request must be confirmed
+        A field or parameter is invalid (`invalid`, `invalid_token`, `private_address`), the request must be confirmed
         (`needs_confirmation`, `confirm_text`), a moderation rule blocks the text (`text_blocked`), a menu cannot be
         published (`menu_incomplete`), or the file exceeds Telegram's 20 MB download limit (`file_too_large`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
@@ -11884,6 +11884,7 @@ components:
           items: {type: string, minLength: 1, maxLength: 64}
           description: The tags available for sessions, in display order. Each tag is limited to 64 bytes.
         cannedReplies: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/CannedReply'}}
+        confirm: {$ref: '#/components/schemas/ConfirmLoss'}
         welcome: {type: string, maxLength: 4096, description: Sent when a new session opens.}
         privacyNotice: {type: string, maxLength: 4096, description: 'Sent when a new session opens, after `welcome`.'}
         nobodyAvailable:
@@ -11941,13 +11942,17 @@ components:
         botUsername:
           type: string
           examples: [shop_bot, '@shop_bot', 'https://t.me/shop_bot']
-          description: The bot's Telegram username. Each project needs its own bot.
+          description: >-
+            The bot's Telegram username. If the project has a token, the username that Telegram reports replaces it.
+            Each project needs its own bot.
         token:
           type: string
           examples: ['123456:ABC-DEF', 'bot123456:ABC-DEF']
           description: >-
             The bot token from BotFather. The token is stored encrypted and is never returned. A replacement token must
-            belong to the same bot, or the request fails with 409 `other_bot`.
+            belong to the same bot, or the request fails with 409 `other_bot`. A token that Telegram rejects fails with
+            422 `invalid_token`. If Telegram does not respond within 5 seconds, the token is saved unchecked.
+        confirm: {$ref: '#/components/schemas/ConfirmLoss'}
         webhookSecret:
           type: string
           pattern: '^[A-Za-z0-9_-]{1,256}$'
@@ -12681,10 +12686,16 @@ components:
         fix:
           description: Human-readable advice, or null if no action is needed.
           type: [string, 'null']
+    ConfirmLoss:
+      type: boolean
+      description: >-
+        Unless this is true, a change that would delete stored data fails with 422 `needs_confirmation`. See
+        docs/reference/api.md#changes-that-delete-data.
     NewProject:
+      description: Needs `botUsername`, unless it has a `token` and Telegram responds.
       allOf: [{$ref: '#/components/schemas/ProjectChange'}]
       type: object
-      required: [name, botUsername]
+      required: [name]
     Member:
       type: object
       required: [agent, permissions, inScope, tags, weight, staleSince]
@@ -13968,6 +13979,7 @@ components:
       properties:
         fields: {type: array, maxItems: 50, items: {$ref: '#/components/schemas/CustomerField'}}
         tags: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/CustomerTag'}}
+        confirm: {$ref: '#/components/schemas/ConfirmLoss'}
     CustomerSchema:
       type: object
       required: [fields, tags]
@@ -15087,8 +15099,8 @@ components:
       type: string
       format: date-time
       description: >-
-        When a node's certificate expires or expired. Present only from 60 days before the node's certificate or its CA
-        expires, or once its public listener's certificate has expired. If several apply, it is the earliest.
+        When a node's certificate expires or expired. Present from 60 days before its CA or a certificate from that CA
+        expires, or once another public certificate has expired. If several apply, it is the earliest.
     ClusterOverview:
       type: object
       required: [cluster, node, leader, term, level, nodes, elections]
@@ -15161,7 +15173,7 @@ components:
             - `pending`: It started in the last two hours, and its first backup has neither succeeded nor failed.
             - `unknown`: It is unreachable.
             - `overdue`: It has a schedule, but no recent backup.
-            - `unscheduled`: It has no schedule.
+            - `unscheduled`: Its backups are turned off.
         newestAt:
           $ref: '#/components/schemas/Time'
           description: When the newest successful backup of a reachable member began. Absent if there is none.
