@@ -189,7 +189,7 @@ extension RoutingState {
     mutating func featureTakes(
         _ stop: StopReceipt, _ message: InboundMessage, of update: InboundUpdate, in slot: Int
     ) -> Outcome? {
-        takeStop(stop, message, of: update, in: slot)
+        hasProgram(update.project) ? nil : takeStop(stop, message, of: update, in: slot)
     }
 
     /// A message that begins with `/stop` has joined a session.

@@ -91,7 +91,7 @@ public struct BackupSettings: Sendable {
         let data = URL(fileURLWithPath: dataDirectory).absoluteURL.standardized
         let (beside, inside) = (data.path + "-backups", data.path + "/backups")
         // An operator's commands run outside the node's sandbox, and must find the same place.
-        if let used = [beside, inside].first(where: { access($0, F_OK) == 0 }) { return used }
+        for used: String in [beside, inside] where access(used, F_OK) == 0 { return used }
         let parent = data.deletingLastPathComponent().path
         var (own, outer) = (stat(), stat())
         guard stat(data.path, &own) == 0, stat(parent, &outer) == 0 else { return beside }

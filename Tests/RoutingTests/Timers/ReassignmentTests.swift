@@ -377,7 +377,7 @@ import Wire
         let reply = day.world.done(.reply(session, by: day[0], text: "."))
         day.transfer(session, to: 1)
         day.pass(seconds: 3600)
-        #expect(!day.world.state.session(session)!.isAlerted)
+        #expect(day.owner(session) == 1 && day.world.state.session(session)!.timer.isReminder)
         try day.check()
         day.show(1)
         day.goOffline(1)

@@ -435,6 +435,7 @@ let timerLevels: [FeatureLevel] = [.sixth, .newest]
         let session = world.write(project, user: 1)
         world.done(.reply(session, by: agents[0], text: "hello"))
         world.pass(milliseconds: 80_000_000)
+        world.show(agents)
         let version = world.version(session)
         world.done(
             .transfer(

@@ -85,14 +85,13 @@ extension RoutingState {
     }
 
     /// Takes a bare `/stop` like a press of the button, so that it opens no session and answers no
-    /// question. Returns nil if it is also a message: for a person, a program or a menu's own
-    /// command.
+    /// question. Returns nil if it is also a message, for a person or for a menu's own command.
     mutating func takeStop(
         _ stop: StopReceipt, _ message: InboundMessage, of update: InboundUpdate, in slot: Int
     ) -> Outcome? {
         let chat = Chat(project: update.project, user: message.user)
         guard stop.request == .alone, update.reading?.command.isEmpty != false,
-            !hasProgram(chat.project), !isWithPerson(chat), !isBarred(chat.user, of: chat.project)
+            !isWithPerson(chat), !isBarred(chat.user, of: chat.project)
         else { return nil }
         var session = latest[chat].flatMap { sessions[$0] } ?? newHolder(chat, after: nil, in: slot)
         guard !isFlooding(&session, message.extras, in: slot) else {
