@@ -266,8 +266,9 @@ package enum API {
         var snoozedUntil: String?
         /// Absent unless the session woke and has had no reply since.
         var wokeAt: String?
-        /// True while its agent has yet to open it on their phone, and the deadline for that.
+        /// True while no person has answered, so that it cannot be snoozed.
         var awaitsFirstAnswer: Bool?
+        /// True while its agent has yet to open it on their phone, and the deadline for that.
         var isUnopened: Bool?
         var openDueAt: String?
         /// When it moves to a colleague unless its agent, who has been warned, returns.

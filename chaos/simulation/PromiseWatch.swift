@@ -2,7 +2,7 @@ import Routing
 import Wire
 
 /// Checks the promise of a project with untouched settings, as a manager would state it: while an
-/// agent is there, a waiting customer is answered, moved or in a manager's list within an hour. And
+/// agent is there, a waiting customer is answered or in a manager's list within an hour. And
 /// nobody waits in the queue for an agent who has had nothing to do for ten minutes.
 struct PromiseWatch {
     private static let hour: Int64 = 3_600_000
@@ -13,7 +13,7 @@ struct PromiseWatch {
     private var wasStaffed = false
     private var epoch: UInt64 = 0
     private var time = LogTime(milliseconds: 0)
-    /// The reading at which each waiting customer wrote, woke or was last moved.
+    /// The reading at which each waiting customer wrote.
     private var waiting: [SessionID: Int64] = [:]
 
     /// Takes the next entry. Returns the number of customers who were listed after a whole hour.
@@ -37,7 +37,7 @@ struct PromiseWatch {
             case .outbound(let reply) where reply.agent != .automatic: waiting[id] = nil
             case .completed, .snoozed: waiting[id] = nil
             case .alerted: if clock - (waiting[id] ?? clock) >= Self.hour { listed += 1 }
-            default: if new.item.assignee != nil, waiting[id] != nil { waiting[id] = clock }
+            default: break
             }
         }
         // An entry does a limited amount of work, and leaves the rest to the next one.

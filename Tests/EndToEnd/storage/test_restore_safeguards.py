@@ -81,7 +81,9 @@ def test_stopped_webhooks_get_no_messages(archive, case):
 def test_protections_stay_and_a_shorter_retention_does_not(archive, case):
     admin, project = archive.admin, archive.project
     abusive, forgiven, erased = (archive.customer() for _ in range(3))
-    group, link = client_group(archive.desk), f"/api/v1/links/{archive.desk.add_link()}"
+    group = client_group(archive.desk)
+    link = "/api/v1/links/" + admin.post(
+        "/api/v1/links", {"code": "spring", "name": "Spring", "project": archive.desk.id})["id"]
     admin.post(f"{customer(archive, forgiven)}/block", {"blocked": True})
     target, kept = archive.moment(), set(archive.segments())
     for user in (abusive, forgiven, erased):
@@ -118,7 +120,7 @@ def test_a_withdrawn_reply_is_not_sent_and_an_archived_project_is_named(archive)
     [reply] = [each for each in archive.admin.history(session) if each.get("text") == "Wrong chat"]
     archive.desk.browser("Ana").send(
         "DELETE", f"/api/v1/sessions/{session}/messages/{reply['ordinal']}")
-    archive.admin.post(f"{archive.project}/archive")
+    archive.admin.post(f"{archive.project}/archive", {"confirm": True})
     said = archive.restore(target)
     assert "a queued message was withdrawn or edited: carried over" in said
     assert "was archived or deleted: UNDONE" in said.split("Verdict: ")[1]

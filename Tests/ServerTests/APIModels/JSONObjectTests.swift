@@ -67,7 +67,7 @@ import Wire
             pool: Self.named, headStartSeconds: 60, spokenLanguage: "en",
             replyLanguage: API.ReplyLanguageView(detected: "de", chosen: "off"),
             tags: ["x", "y"], snoozedUntil: "c",
-            wokeAt: "d", isUnopened: true, openDueAt: "o", reassignAt: "r", previous: "e",
+            wokeAt: "d", awaitsFirstAnswer: true, isUnopened: true, openDueAt: "o", reassignAt: "r", previous: "e",
             unansweredSince: "f",
             replyDueAt: "g", isOverdue: true,
             overdueIndex: "h", editedAt: "i", lastOwner: Self.named, botOnly: true,

@@ -41,7 +41,9 @@ struct LifecycleHandlers: Handlers {
         target: @escaping (APICall) throws(Problem) -> Archivable
     ) {
         routes.api(.post, path + "/archive", scope: .manage, dryRun: dryRun) {
-            call throws(Problem) in try archive(try target(call), call)
+            call throws(Problem) in
+            let body = call.exchange.request.body.isEmpty ? Body() : try call.body(Body.self)
+            try archive(try target(call), body, call)
         }
         routes.api(.post, path + "/restore", scope: .manage, hasBody: false, dryRun: dryRun) {
             call throws(Problem) in submit(.active, of: try target(call), call)
@@ -51,8 +53,7 @@ struct LifecycleHandlers: Handlers {
         }
     }
 
-    private func archive(_ target: Archivable, _ call: APICall) throws(Problem) {
-        let body = call.exchange.request.body.isEmpty ? Body() : try call.body(Body.self)
+    private func archive(_ target: Archivable, _ body: Body, _ call: APICall) throws(Problem) {
         if case .project(let id) = target, state.lifecycle(of: target) == .active,
             state.openCount(in: id) > 0, body.confirm != true
         {
