@@ -25,6 +25,15 @@ extension Problem {
         invalidField(path, .unknown, "cannot be set by this operation.", hint: "Remove the field.")
     }
 
+    /// The refusal of a query parameter that an operation does not have.
+    package static func unknownParameter(_ name: Text, among valid: [String]) -> Problem {
+        let typed = name.prefix(bytes: maxPathBytes).string
+        let suggestion = Spelling.suggestion(for: typed, among: valid)
+        return invalidParameter(
+            typed, .unknown, "is unknown" + (suggestion.isEmpty ? "." : suggestion),
+            hint: "Use one of: \(valid.joined(separator: ", ")).")
+    }
+
     private static func unknownField(_ name: String, in object: FieldLog.Object) -> Problem {
         let whole = Text(object.path.isEmpty ? name : "\(object.path).\(name)")
         let path = whole.prefix(bytes: maxPathBytes).string

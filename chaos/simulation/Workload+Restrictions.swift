@@ -22,7 +22,7 @@ extension Workload {
             try submit(.translation(.configure(project, by: nil, settings, sealedKey: someSecret)))
         case 4:
             guard var settings = state.project(project)?.settings else { return }
-            settings.pushNotifications = isMostlyOn
+            (settings.pushNotifications, settings.dedicatedAgents) = (isMostlyOn, coin)
             settings.messagesPerMinute = cluster.chance.pick([0, 20, 40])
             settings.sessionRetentionMilliseconds = cluster.chance.pick([nil, 86_400_000])
             try submit(.updateProject(project, by: nil, settings))

@@ -5,11 +5,11 @@ import Replica
 import Storage
 
 /// The entries that a cluster's only node has archived and no longer has, because its data
-/// directory was replaced with an older copy. In a larger cluster, the other nodes have them.
+/// directory is empty or an older copy. In a larger cluster, the other nodes have them.
 package struct ArchiveLead {
     /// The node's backup directory.
     package let directory: String
-    /// Where the node's log ends.
+    /// Where the node's log ends; zero if the directory is empty.
     package let logEnd: LogIndex
     /// Where its backups and segments end.
     package let archiveEnd: LogIndex
@@ -22,8 +22,9 @@ package struct ArchiveLead {
         // Listed before the log is read, because a running node adds to both.
         let archived = Self.files(of: configuration, in: directory)
         let files = DirectoryInspection(data)
-        guard let logEnd = files.lastIndex, logEnd > .zero,
-            let history = try? Lineage(of: files.statePath).history
+        let isEmpty = files.lastIndex == nil && access(files.statePath, F_OK) != 0
+        let history = isEmpty ? 0 : try? Lineage(of: files.statePath).history
+        guard let history, let logEnd = isEmpty ? .zero : files.lastIndex, isEmpty || logEnd > .zero
         else { return nil }
         // A copy from before the node's first segment has no source.
         let source = ArchiveSource.read(in: data)
@@ -47,6 +48,8 @@ package struct ArchiveLead {
         let backups = ((try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? [])
             .filter { $0.hasPrefix("backup-\(node)-") && $0.hasSuffix(".db") }
             .compactMap { try? BaseBackup(path: "\(directory)/\($0)") }
+        // Nothing can be restored without a backup.
+        guard !backups.isEmpty else { return [] }
         return segments.map { ($0.lineage, $0.last) } + backups.map { ($0.lineage, $0.mark.index) }
     }
 

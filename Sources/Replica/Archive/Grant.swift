@@ -44,8 +44,8 @@ package enum Grant: Hashable, Comparable {
     /// A customer's block of the bot.
     case botBlock(Chat)
 
-    /// The settings that limit which messages a project accepts.
-    case intake(ProjectID)
+    /// The other settings that protect a project's team, customers or data.
+    case settings(ProjectID)
     case chat(ConnectedChatID)
 }
 
@@ -68,7 +68,7 @@ extension Grant {
             .telegramAccount, .signIn, .pushDevice, .token, .provider, .accessRule, .passwords,
             .optionalTwoFactor, .admission, .block, .botBlock:
             .afterErasures
-        case .intake, .chat: .afterRequests
+        case .settings, .chat: .afterRequests
         }
     }
 
@@ -87,7 +87,7 @@ extension Grant {
         case provider(SSOProvider, claim: Text)
         case bot(token: [UInt8], secret: [UInt8], id: Int64?)
         case sharing(BotProgramSettings, pushes: Bool)
-        case intake(ChatSettings, messagesPerMinute: UInt32)
+        case settings(ProjectSettings)
         case hook(HookSettings, secret: [UInt8])
         case destination(ConversionSettings, secret: [UInt8])
         case translation(TranslationSettings, key: [UInt8])
@@ -200,7 +200,7 @@ extension Safeguard {
         all[.bot(id)] = .bot(
             token: settings.sealedToken, secret: settings.sealedSecret, id: settings.botID)
         all[.sharing(id)] = .sharing(settings.botProgram, pushes: settings.pushNotifications)
-        all[.intake(id)] = .intake(settings.chats, messagesPerMinute: settings.messagesPerMinute)
+        all[.settings(id)] = .settings(settings)
         all[.moderation(id)] = .moderation(rules.rules, rules.wallets)
         for each in state.colleagues(of: id) {
             all[.colleague(Chat(project: id, user: each.account.user))] = .granted

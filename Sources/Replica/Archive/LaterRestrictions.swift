@@ -126,7 +126,7 @@ package struct LaterRestrictions {
     private func isDeletedWithOwner(_ grant: Grant, in state: RoutingState) -> Bool {
         let owner: Archivable? =
             switch grant {
-            case .bot(let id), .sharing(let id), .intake(let id), .translation(let id),
+            case .bot(let id), .sharing(let id), .settings(let id), .translation(let id),
                 .programWebhook(let id), .moderation(let id), .membership(_, let id),
                 .accessRule(_, let id):
                 .project(id)

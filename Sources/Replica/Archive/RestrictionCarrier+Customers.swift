@@ -55,22 +55,36 @@ extension RestrictionCarrier {
             for: .link(id), &history, details: new.details)
     }
 
-    func limitIntake(of id: ProjectID, _ value: Grant.Value?, _ history: inout Continuation)
+    func tightenSettings(of id: ProjectID, _ value: Grant.Value?, _ history: inout Continuation)
         -> Change?
     {
-        guard case .intake(let chats, let limit) = value,
-            let old = history.state.project(id)?.settings
+        guard case .settings(let last) = value, let old = history.state.project(id)?.settings
         else { return nil }
         var new = Narrowing(old)
-        new.turnOff(\.chats.business, unless: chats.business, "turned Business accounts off")
-        new.turnOff(\.chats.groups, unless: chats.groups, "turned groups off")
+        new.turnOff(\.chats.business, unless: last.chats.business, "turned Business accounts off")
+        new.turnOff(\.chats.groups, unless: last.chats.groups, "turned groups off")
+        // They can read sessions that their colleagues had.
+        new.turnOff(\.dedicatedAgents, unless: last.dedicatedAgents, "turned dedicated agents off")
+        if last.clickIDParameter.isEmpty {
+            new.set(\.clickIDParameter, to: "", "stopped reading click IDs from links")
+        }
+        // The shorter period would delete what the project had at both times.
+        let sessions = last.sessionRetentionMilliseconds
+        if sessions ?? .max > old.sessionRetentionMilliseconds ?? .max {
+            new.set(\.sessionRetentionMilliseconds, to: sessions, "kept sessions for longer")
+        }
+        let clicks = last.clickRetentionDays
+        if old.clickRetentionDays > 0, clicks == 0 || clicks > old.clickRetentionDays {
+            new.set(\.clickRetentionDays, to: clicks, "kept clicks for longer")
+        }
+        let limit = last.messagesPerMinute
         // 0 is no limit.
         if limit > 0, old.messagesPerMinute == 0 || limit < old.messagesPerMinute {
             new.set(\.messagesPerMinute, to: limit, "lowered its flood limit")
         }
         guard !new.details.isEmpty else { return nil }
         return issue(
-            .updateProject(id, by: nil, new.settings), for: .intake(id), &history,
+            .updateProject(id, by: nil, new.settings), for: .settings(id), &history,
             details: new.details)
     }
 

@@ -43,7 +43,7 @@ struct RestrictionCarrier {
         case .admission: refuseAdmission(grant, value, &history)
         case .block(let chat): setBlock(of: chat, value, &history)
         case .botBlock(let chat): liftBotBlock(of: chat, value, &history)
-        case .intake(let id): limitIntake(of: id, value, &history)
+        case .settings(let id): tightenSettings(of: id, value, &history)
         case .chat(let id): limitChat(id, value, &history)
         }
     }

@@ -35,6 +35,14 @@ struct APICall: ContextUser {
     /// A parameter of the query.
     func parameter(_ name: Text) -> String? { exchange.request.queryItem(name)?.string }
 
+    /// Refuses other parameters, for an operation in which a misspelt one would change data.
+    func allowParameters(_ names: [String]) throws(Problem) {
+        for (name, _) in exchange.request.queryItems
+        where name != "fresh" && !names.contains(name.string) {
+            throw .unknownParameter(name, among: names)
+        }
+    }
+
     /// An identifier in the query; nil if the parameter is absent.
     func id<ID: Identifier>(named name: Text, is meaning: String = "an ID") throws(Problem) -> ID? {
         guard let text = parameter(name) else { return nil }

@@ -28,7 +28,8 @@ struct ArchiveRestore {
     func run() throws -> Int32 {
         let isDryRun = !isRehearsal && !flags.contains("force-new-cluster")
         // A rehearsal must not replace production's data.
-        let replacesData = !isDryRun && !isRehearsal && ArchiveLead(configuration) != nil
+        let replacesData =
+            !isDryRun && !isRehearsal && (ArchiveLead(configuration)?.logEnd ?? .zero) > .zero
         if !isDryRun, !replacesData { try Backup.refuseData(configuration.dataDirectory) }
         let line = ProgressLine()
         defer { line.clear() }

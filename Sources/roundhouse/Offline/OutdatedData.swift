@@ -14,17 +14,24 @@ enum OutdatedData {
             source.overrides.map { "\($0.variable)=\(quoted($0.value))" }
             + ["roundhouse restore", quoted(lead.directory), "--until latest"]
             + (source.file.map { ["--config", quoted($0)] } ?? []) + ["--force-new-cluster"]
+        let (state, choice) =
+            lead.logEnd == .zero
+            ? ("is empty", "To start a new cluster instead, delete \(lead.directory).")
+            : (
+                "is an older copy: it ends at entry \(lead.logEnd)",
+                "To go back on purpose, give --until a time instead."
+            )
         throw Roundhouse.StartFailure(
             description: """
-                \(configuration.dataDirectory) is an older copy: it ends at entry \(lead.logEnd), \
-                but this node's archive is ahead, at entry \(lead.archiveEnd). Serving it would \
-                lose acknowledged messages and undo erasures. To catch up, run this as the node's \
-                user and with its environment, and start the node again:
+                \(configuration.dataDirectory) \(state), but this node's archive is ahead, at \
+                entry \(lead.archiveEnd). Serving it would lose acknowledged messages and undo \
+                erasures. To catch up, run this as the node's user and with its environment, and \
+                start the node again:
 
                   \(words.joined(separator: " "))
 
-                To go back on purpose, give --until a time instead. If the cluster has other nodes \
-                by now, start this one with an empty data directory.
+                \(choice) If the cluster has other nodes by now, have this one join them with an \
+                empty data directory.
                 """,
             code: 74)
     }

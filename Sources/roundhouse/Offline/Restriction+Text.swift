@@ -54,7 +54,7 @@ extension LaterRestrictions.Change {
             case .withdrawal(.event): "a queued webhook event was skipped"
             case .withdrawal(.broadcast(let id)): "broadcast \(id) was cancelled"
             case .project(let id): "\(project(id)) was archived or deleted"
-            case .sharing(let id), .moderation(let id), .intake(let id): "\(project(id)) \(what)"
+            case .sharing(let id), .moderation(let id), .settings(let id): "\(project(id)) \(what)"
             case .hook(let id): "the outgoing webhook \(id) to \(hook(id)) was \(what)"
             case .destination(let id): "the conversion destination \(destination(id)) was \(what)"
             case .translation(let id): "the translation service of \(project(id)) was \(what)"

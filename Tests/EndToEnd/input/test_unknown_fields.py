@@ -119,3 +119,9 @@ def test_an_operation_without_fields_refuses_any(desk):
 def test_a_session_action_refuses_a_misspelt_field(desk):
     problem = refusal(desk, "POST", f"{desk.session}/reply", {"text": "Hi", "replyto": "0"})
     assert "did you mean replyTo?" in problem["detail"]
+
+
+@pytest.mark.parametrize("kind", ["customers", "spend"])
+def test_a_misspelt_preview_imports_nothing(desk, kind):
+    path = f"{desk.project}/{kind}/import?preveiw=1"
+    assert "did you mean preview?" in refusal(desk, "POST", path, {})["detail"]

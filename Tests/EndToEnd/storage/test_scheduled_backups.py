@@ -150,7 +150,7 @@ def test_the_settings(new_cluster, node, folder):
     assert metrics(new_cluster(nodes=1, changes={"backup": {"enabled": False, "keep": 3}})[1]) == {}
 
 
-def test_a_node_that_lost_its_data_displaces_no_backup(cluster, node, folder):
+def test_a_single_node_that_lost_its_data_refuses_to_displace_its_backups(cluster, node, folder):
     start_nodes(cluster)
     write_many(Desk(cluster, None, ["Ana"]), 100)
     first = next_backup(cluster)
@@ -159,8 +159,8 @@ def test_a_node_that_lost_its_data_displaces_no_backup(cluster, node, folder):
     node.stop()
     before = contents(folder)
     shutil.rmtree(node.data)
-    node.shim.set_clock(4 * HOUR)
-    node.start()
-    skip_until(cluster, "a failure", lambda: metrics(node)[FAILURES] == 1)
-    node.wait_logged("is ahead of this node's data")
-    assert contents(folder) == before
+    said = roundhouse("serve", "--config", node.path, code=os.EX_IOERR, **node.environment).stderr
+    assert "is empty" in said and f"restore {folder} --until latest" in said
+    assert contents(folder) == before and not node.data.exists()
+    shutil.rmtree(folder)
+    start_nodes(cluster)

@@ -29,10 +29,10 @@ import Wire
                 for user in Permits.users where restored.isBarred(user, of: project) {
                     #expect(lost.end.state.isBarred(user, of: project))
                 }
-                #expect(
-                    restored.project(project)?.settings.sessionRetentionMilliseconds
-                        == lost.target.state.project(project)?.settings.sessionRetentionMilliseconds
-                )
+                let periods = [restored, lost.target.state, lost.end.state].map {
+                    $0.project(project)?.settings.sessionRetentionMilliseconds ?? .max
+                }
+                #expect(periods[0] == max(periods[1], periods[2]))
                 #expect(
                     restored.hooks(of: project).map(\.id)
                         == lost.target.state.hooks(of: project).map(\.id))
@@ -194,6 +194,9 @@ private struct Permits {
         if let webhook = state.program(of: project).webhook {
             add("\(webhook.sealed) gets the updates of \(project)")
         }
+        add(
+            "dedicated agents read in \(project)",
+            if: state.project(project)?.settings.dedicatedAgents == true)
         add("\(project) pushes", if: state.project(project)?.settings.pushNotifications == true)
     }
 

@@ -38,6 +38,10 @@ struct CustomerImportHandlers: Handlers {
     private func importFile(_ call: APICall) throws(Problem) {
         let project = try call.activeProject().id
         guard call.exchange.request.body.count <= CustomerFile.maxBytes else { throw Self.tooLarge }
+        try call.allowParameters([
+            "preview", "mapping", "optOutValues", "dateOrder", "decimalMark", "skip",
+            "checkedIndex",
+        ])
         var options = try call.importOptions
         if let found = state.project(project), found.settings.dedicatedAgents {
             let members = found.members.map(\.agent).filter {

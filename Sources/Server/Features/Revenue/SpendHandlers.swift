@@ -119,6 +119,10 @@ struct SpendHandlers: Handlers {
         let project = try call.managedProject().id
         let file = call.exchange.request.body
         guard file.count <= SpendImport.maxBytes else { throw Self.tooLarge }
+        try call.allowParameters([
+            "preview", "mapping", "campaignLinks", "link", "currency", "dateOrder", "decimalMark",
+            "unknownLinks", "possibleTotals", "skipLines", "countLines", "roundAmounts",
+        ])
         let options = try importOptions(call, of: project)
         let isPreview = try call.number("preview", default: 0, in: 0...1) == 1
         try call.hold(quotas.reports)
