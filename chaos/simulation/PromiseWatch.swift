@@ -16,7 +16,10 @@ struct PromiseWatch {
     /// The reading at which each waiting customer wrote.
     private var waiting: [SessionID: Int64] = [:]
 
-    /// Takes the next entry. Returns the number of customers who were listed after a whole hour.
+    /// The sessions that have been in a manager's list after waiting a whole hour.
+    private var listed: Set<SessionID> = []
+
+    /// Takes the next entry. Returns by how many sessions `listed` has grown.
     mutating func follow(
         _ items: [NewItem], of project: Project, in state: RoutingState, at now: LogTime
     ) throws(Violation) -> Int {
@@ -29,31 +32,29 @@ struct PromiseWatch {
             state.presence(of: $0, in: project.id, at: now) == .receiving
         }
         (time, epoch, wasStaffed) = (now, state.epoch, !present.isEmpty)
-        var listed = 0
         for new in items {
             let id = new.session
             switch new.item.what {
             case .inbound: waiting[id] = waiting[id] ?? clock
             case .outbound(let reply) where reply.agent != .automatic: waiting[id] = nil
             case .completed, .snoozed: waiting[id] = nil
-            case .alerted: if clock - (waiting[id] ?? clock) >= Self.hour { listed += 1 }
             default: break
             }
         }
         // An entry does a limited amount of work, and leaves the rest to the next one.
-        guard state.nextDeadline.map({ now < $0 }) ?? true else { return listed }
-        let late = waiting.filter {
-            clock - $1 > Self.hour && !state.needsManager($0, in: project.id)
-        }
-        if let id = late.keys.min() {
+        guard state.nextDeadline.map({ now < $0 }) ?? true else { return 0 }
+        let late = waiting.filter { clock - $1 > Self.hour }.keys
+        if let id = late.filter({ !state.needsManager($0, in: project.id) }).min() {
             throw Violation("session \(id) has waited an hour, and no manager sees it")
         }
-        guard let queued = state.waiting(in: project.id, limit: 1).first else { return listed }
+        let added = Set(late).subtracting(listed).count
+        listed.formUnion(late)
+        guard let queued = state.waiting(in: project.id, limit: 1).first else { return added }
         for agent in present where hasNothingToDo(agent, in: state) {
             guard state.session(queued)?.exclusions.isEmpty == true else { continue }
             throw Violation("session \(queued) waits, although \(agent) has nothing to do")
         }
-        return listed
+        return added
     }
 
     private func hasNothingToDo(_ agent: AgentID, in state: RoutingState) -> Bool {

@@ -15,13 +15,14 @@ ANSWER_SECONDS = 60
 FIRST_USER = 1_000_000_000
 
 
-def message_update(update_id, user, text, message_id=None, name="Customer", language="en"):
+def message_update(update_id, user, text, message_id=None, name="Customer", language="en",
+                   date=None):
     """An update with a private text message, as the Bot API's server lays it out."""
     message = {
         "message_id": message_id or update_id,
         "from": {"id": user, "is_bot": False, "first_name": name, "language_code": language},
         "chat": {"id": user, "first_name": name, "type": "private"},
-        "date": int(time.time()),
+        "date": int(date or time.time()),
         "text": text,
     }
     if text.startswith("/"):

@@ -56,7 +56,8 @@ final class BackupPruner: Sendable {
     }
 
     /// Deletes backups if their disk has less than `limits.diskReserveMiB` free, or would have with
-    /// a new file of this size. None is deleted for a file that would still not fit.
+    /// a new file of this size. None is deleted in vain: for a file that would still not fit, or
+    /// on a disk of their own that would still be full.
     func makeRoom(for size: UInt64 = 0) {
         turn.withLock { _ in
             // A snapshot's size comes from the network.
@@ -64,7 +65,7 @@ final class BackupPruner: Sendable {
             guard var free = DiskRoom.free(at: settings.directory), free < needed else { return }
             let times = folder.superseded(through: now)
             let sizes = times.map { Self.allocatedBytes(of: folder.file(at: $0)) }
-            guard size == 0 || sizes.reduce(free, +) >= needed else { return }
+            guard (size == 0 && sharesDataDisk) || sizes.reduce(free, +) >= needed else { return }
             for (time, bytes) in zip(times, sizes) where free < needed + judge.margin {
                 guard delete(at: time) else { return }
                 // Some file systems report freed space only seconds later.

@@ -6,7 +6,8 @@ import re
 import accessibility
 import pytest
 from chart_steps import chart, chart_csv, downloaded, tile
-from driver.history import start_with_history
+from driver.history import BOT, start_with_history
+from driver.seeding import TOKEN
 from office import Office
 from playwright.sync_api import expect
 from reopening import reopen
@@ -16,6 +17,7 @@ NUMBERS = re.compile(r"/numbers\?")
 
 def test_charts_tables_and_files_agree_with_the_api(new_cluster, standin, chromium):
     cluster = new_cluster()
+    standin.post("/standin/bots", {"token": TOKEN, "username": BOT})
     seeded = start_with_history(cluster)
     you, ana = seeded.agents[:2]
     last = datetime.datetime.now(datetime.UTC).date() - datetime.timedelta(days=1)

@@ -21,7 +21,8 @@ class Aiming:
         return [self.aim_at_loading_field, self.aim_at_disabled_field, self.aim_at_removed_field]
 
     def set_fields(self, fields):
-        self.shift.admin.put(f"{self.shift.project}/customer-schema", {"fields": fields})
+        self.shift.admin.put(
+            f"{self.shift.project}/customer-schema", {"fields": fields, "confirm": True})
 
     def aim_at_loading_field(self, _kind):
         self.reopen_without_profile()

@@ -151,7 +151,7 @@ def test_only_managers_have_access(node, desk):
     for project, code in ((own.id, "forbidden"), (desk.id, "not_found")):
         for method, part in [("GET", ""), ("GET", "/report"), ("PUT", "/draft"), ("POST", "/check"),
                              ("POST", "/publish"), ("POST", "/unpublish")]:
-            body = None if method == "GET" else SMALL
+            body = SMALL if part in ("/draft", "/check") else None
             path = f"/projects/{project}/menu{part}"
             assert outcome(own.browser("Ana"), method, path, body) == code
 

@@ -5,6 +5,7 @@ import json
 import re
 import subprocess
 import time
+from datetime import datetime
 
 import pytest
 from desk import new_update_id, new_user
@@ -63,6 +64,12 @@ def name_of(directory):
     return getattr(directory, "name", directory)
 
 
+def hello(node, user):
+    """It is dated by log time, because today's date would confirm the node's clock."""
+    date = datetime.fromisoformat(node.status()["logTime"]).timestamp()
+    return telegram.message_update(new_update_id() + NEW, user, "Hello", date=date)
+
+
 @pytest.fixture(scope="module")
 def unreleased(tmp_path_factory):
     return make(tmp_path_factory.mktemp("made"), has_corner_cases=False)
@@ -114,7 +121,7 @@ def test_data_of_level_1_is_opened_served_raised_and_goes_on(old_node, rows):
         answer = request(
             old_node.url, "POST", "/telegram/7",
             {"Content-Type": "application/json", telegram.SECRET_HEADER: SECRET},
-            telegram.message_update(new_update_id() + NEW, user, "Hello"))
+            hello(old_node, user))
         assert answer.status == 200
         expected[str(user)] = ("unassigned", None)
         assert sessions() == expected
@@ -159,7 +166,7 @@ def test_data_of_a_later_level_is_opened_served_and_goes_on(old_node, rows):
     answer = request(
         old_node.url, "POST", f"/telegram/{kept['project']}",
         {"Content-Type": "application/json", telegram.SECRET_HEADER: SECRET},
-        telegram.message_update(new_update_id() + NEW, new_user() + NEW, "Hello"))
+        hello(old_node, new_user() + NEW))
     assert answer.status == 200
     old_node.stop()
     old_node.start()

@@ -34,9 +34,10 @@ def open_browser(chromium, desk, session):
 # nginx has no health checks, so it needs no drain time.
 @pytest.mark.parametrize(("kind", "drain_seconds"), [("nginx", 0), ("haproxy", 2), ("caddy", 2)])
 def test_no_request_fails(new_cluster, standin, chromium, kind, drain_seconds):
-    # An unplanned election could leave a reply `uncertain`.
-    cluster = new_cluster(
-        nodes=3, start=False, telegram=standin.url, changes={"drainSeconds": drain_seconds})
+    # An unplanned election could leave a reply `uncertain`. A loopback address plays a remote
+    # client, so it must not count as a proxy.
+    cluster = new_cluster(nodes=3, start=False, telegram=standin.url,
+                          changes={"drainSeconds": drain_seconds, "clickProxies": []})
     balancer = CaddyWithPebble(cluster) if kind == "caddy" else KINDS[kind](cluster)
     cluster.start()
     with balancer.running():

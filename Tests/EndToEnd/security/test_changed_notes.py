@@ -40,7 +40,8 @@ def test_earlier_texts_leave_search_at_once_and_then_every_file(new_cluster):
     new = new_marker()
     for name, path in paths.items():
         assert len(found(markers[name])) == name.endswith("remarks")
-        assert outcome(ana, name.split()[0], path, {"text": new}) == 204
+        method = name.split()[0]
+        assert outcome(ana, method, path, {"text": new} if method == "PUT" else None) == 204
         assert found(markers[name]) == []
     assert len(wait_until("the new text is found", lambda: found(new))) == 1
     assert [each["text"] for each in ana.get("/api/v1/notes")["items"]] == [new]
@@ -59,7 +60,7 @@ def test_permissions_and_the_history_after_the_leader_has_died(new_cluster):
     wei, manager = desk.browser("Wei"), desk.admin
     for api, method, path in [(wei, "PUT", team), (wei, "DELETE", team), (manager, "PUT", team),
                               (manager, "DELETE", private)]:
-        assert outcome(api, method, path, edit) == "forbidden"
+        assert outcome(api, method, path, edit if method == "PUT" else None) == "forbidden"
     assert outcome(ana, "PUT", f"/sessions/{session}/notes/0", edit) == "not_found"
     assert outcome(ana, "PUT", team, {"text": " "}) == "invalid"
     token = manager.post("/api/v1/tokens", {"name": "CRM", "scopes": ["sessions"]})["token"]

@@ -551,7 +551,7 @@ def test_every_kind_of_customer_data_leaves_every_file(new_cluster, standin, rem
     markers = {name: new_marker() for name in STORED}
     for name, plant in STORED.items():
         plant(customer, markers[name])
-    Customer(make_desk(cluster)).sends(text=kept["another project's message"])
+    Customer(make_desk(cluster, standin)).sends(text=kept["another project's message"])
     customer.complete()
     assert_stored(cluster, markers)
     if remove is erase:

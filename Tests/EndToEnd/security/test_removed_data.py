@@ -93,6 +93,8 @@ def test_the_bots_farewell_to_an_erased_customer_brings_no_broadcast(new_cluster
             if "Sale" in json.dumps(standin.chat(desk.bot, customer.user))] == [staying]
 
     gone.sends(text="I am back")
+    assert desk.admin.get(f"{gone.path}/subscription")["isUnsubscribed"]
+    gone.presses("roundhouse:u:0:0:0")
     made = desk.admin.post(f"{gone.project}/broadcasts",
                            {"name": "Next", "segmentId": segment, "text": "Sale"})
     assert desk.admin.get(f"{gone.project}/broadcasts/{made['id']}/estimate")["recipients"] == 2

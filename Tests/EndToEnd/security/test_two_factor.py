@@ -194,7 +194,8 @@ def test_a_new_password_does_not_get_around_the_second_factor(team):
     for method, target in [("PUT", path), ("POST", f"{OWN}/disable"), ("POST", f"{OWN}/secret"),
                            ("GET", f"{API}/me/sign-ins"), ("DELETE", f"{API}/me/sign-ins"),
                            ("DELETE", f"{API}/agents/1/two-factor")]:
-        answer = team.browser().attempt(method, target, {"password": PASSWORD}, bearer)
+        body = None if method == "DELETE" or "secret" in target else {"password": PASSWORD}
+        answer = team.browser().attempt(method, target, body, bearer)
         assert answer.json()["code"] == "needs_scope"
     assert result(ana, "PUT", path, {**new, "currentPassword": PASSWORD}) == 200
 

@@ -75,7 +75,8 @@ def test_the_two_factor_requirement_applies_only_to_password_sign_ins(own):
     own.desk.feeds["Ana"] = LiveFeed(ana)
     own.desk.feeds["Ana"].wait_for("hello", lambda event: event["type"] == "hello")
     moved = own.browser()
-    moved.post(f"{API}/sign-in/move", {**ana.post(f"{API}/me/move"), "from": ana.url})
+    ticket = ana.post(f"{API}/me/move")["ticket"]
+    moved.post(f"{API}/sign-in/move", {"ticket": ticket, "from": ana.url})
     assert is_signed_in(moved)
 
     assert is_signed_in(own.employee(enrolled.person))

@@ -474,11 +474,20 @@ def test_a_cluster_that_started_empty_is_set_aside(archive, has_backup):
     restore_and_back_up(archive, "latest")
     archive.moment()
     archive.destroy()
-    if has_backup:
-        configure(archive.node, directory=str(archive.folder / "empty"))
+    # The node would refuse to start beside its own backups.
+    folder = archive.folder / "empty"
+    folder.mkdir()
+    configure(archive.node, directory=str(folder))
+    recent = folder / archive.backups()[-1].name
+    if not has_backup:
+        recent.touch()
     start_nodes(archive.cluster)
-    name = "last_success_timestamp_seconds" if has_backup else "failures_total"
-    archive.until("its attempt to back up", lambda: metric(archive.node, f"backup_{name}"))
+    archive.until("its first files", lambda: list(folder.rglob("*.segment")) and metric(
+        archive.node, "backup_last_success_timestamp_seconds"))
+    if not has_backup:
+        archive.node.stop()
+        recent.unlink()
+        assert not list(folder.glob("backup-*"))
     assert "never had a project" in archive.restore("latest")
     assert is_known(archive, user)
 
