@@ -42,6 +42,7 @@ class RandomWeeks:
         self.admin, self.path = self.desk.admin, f"/api/v1/projects/{self.desk.id}"
         self.admin.put(f"{self.path}/outcome-types", {"types": TYPES, **(rates or {})})
         self.users, self.waiting = [], []
+        self.skip_to_tuesday()
         self.start = log_time(self.desk)
         for _ in range(STEPS):
             for act in (self.visit, self.answer, self.rate, self.sell, self.spend):
@@ -52,6 +53,14 @@ class RandomWeeks:
             cluster.advance(pause, step=pause)
             self.renew_sign_ins()
         self.end = log_time(self.desk)
+
+    def skip_to_tuesday(self):
+        """A seed then gives the same weeks whenever the test runs."""
+        now = log_time(self.desk).astimezone(ZoneInfo(ZONE))
+        day = now.date() + timedelta(7 - (now.weekday() - 1) % 7)
+        pause = int((datetime.combine(day, time(12), now.tzinfo) - now).total_seconds())
+        self.cluster.advance(pause, step=pause)
+        self.renew_sign_ins()
 
     def renew_sign_ins(self):
         accounts = [("admin", self.cluster.admin_password)] + [
