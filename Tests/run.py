@@ -320,7 +320,8 @@ def run_quick_tier(
         return done
     quick_tier.enter()
     slow = catalogue.swift_filters(test for test in swift if not test.is_quick)
-    skips = [word for each in slow for word in ("--skip", each)]
+    # The optimised build also contains the tests of `make lint`.
+    skips = [word for each in [*slow, r"^TidyTests\."] for word in ("--skip", each)]
     units = swift_stage("quick swift", *skips, "--skip", UNTIMED_SWIFT, build=build)
     untimed = swift_stage(
         "quick state machines", *skips, "--filter", UNTIMED_SWIFT, prefix=IDLE, build=build)
