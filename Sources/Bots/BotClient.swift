@@ -10,6 +10,8 @@ import Wire
 ///
 /// Bots share the client's connections by `ConnectionShares`; a call waits in its bot's own queue.
 ///
+/// A call's response is always the Bot API's JSON, in valid UTF-8. Any other is a `Failure`.
+///
 /// A token is part of a call's path and goes nowhere else: not into a log, not into an error.
 final class BotClient {
     /// Why there is no answer, in words for people.
@@ -31,7 +33,7 @@ final class BotClient {
         var request: HTTPRequest
         var begin: (() -> Bool)?
         var onBody: ServiceClient.BodyReceiver?
-        /// Whether the response goes to a bot program, which gets it unchanged.
+        /// Whether the response goes to a bot program, which gets a slow 429 as it is.
         var isRelayed = false
         var completion: Completion
     }
@@ -135,6 +137,7 @@ final class BotClient {
     private func sendMeasured(_ call: Call, token: Text) {
         let (method, completion, started) = (call.method, call.completion, EventLoop.clock())
         let isRelayed = call.isRelayed
+        let isUpload = call.request.header("Content-Type")?.utf8.starts(with: "multipart/".utf8)
         var (isWanted, writtenAt) = (true, started)
         let begin = { [begin = call.begin] () -> Bool in
             (isWanted, writtenAt) = (begin?() ?? true, EventLoop.clock())
@@ -143,6 +146,9 @@ final class BotClient {
         let open = BotActivity.Call(activity)
         service.send(call.request, begin: begin, onBody: call.onBody) { [onCall] result in
             var result = result
+            if method != nil, case .success(let response) = result {
+                result = Self.accepted(response, isUpload: isUpload == true)
+            }
             // An error can quote the request, and its description is stored and shown.
             if case .success(var response) = result, response.status >= 400 {
                 response.body = BotToken.hidingSecret(of: token, in: Text(response.body)).utf8
@@ -160,6 +166,22 @@ final class BotClient {
             }
             completion(result)
         }
+    }
+
+    /// The response to a call, unless something else than the Bot API wrote it. A gateway may have
+    /// passed the call on first, so the outcome is then unknown.
+    private static func accepted(
+        _ response: HTTPResponse, isUpload: Bool
+    ) -> Result<HTTPResponse, Failure> {
+        var response = response
+        response.body = UTF8Form.repaired(response.body)
+        if BotAnswer.isFromBotAPI(status: response.status, body: response.body) {
+            return .success(response)
+        }
+        // Whoever refuses a file for its size would do so for every recipient and attempt.
+        if isUpload, response.status == 413 { return .success(.botTooLarge) }
+        let reason = "HTTP status \(response.status) from a gateway instead of the Bot API"
+        return .failure(.lost(reason))
     }
 
     /// Starts waiting calls, one per bot in turn.

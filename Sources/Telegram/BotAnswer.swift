@@ -22,19 +22,58 @@ public enum BotAnswer: Hashable, Sendable {
         return elapsed >= .milliseconds(6_800)
     }
 
+    /// Whether the Bot API wrote a response. Any other comes from a gateway or a firewall, and says
+    /// nothing about the chat, the token or the call, whatever its status.
+    public static func isFromBotAPI(status: Int, body: [UInt8]) -> Bool {
+        // A body that is not JSON is the answer "no".
+        (try? isSuccess(status: status, body: body)) == true || errorBody(body) != nil
+    }
+
+    /// Does not read the result, which can be large.
+    private static func isSuccess(status: Int, body: [UInt8]) throws(WireError) -> Bool {
+        guard (200...299).contains(status) else { return false }
+        var json = JSONScanner(body)
+        var (isOK, hasResult) = (false, false)
+        try json.beginObject()
+        while try json.nextKey() {
+            if json.keyIs("ok") {
+                isOK = try json.bool()
+            } else {
+                if json.keyIs("result") { hasResult = true }
+                if !(isOK && hasResult) { try json.skipValue() }
+            }
+            if isOK && hasResult { return true }
+        }
+        return false
+    }
+
+    /// Nil unless the body is an error in the Bot API's format.
+    private static func errorBody(
+        _ body: [UInt8]
+    ) -> (code: Int, description: Text, json: JSONValue)? {
+        // A body that is not JSON is no such error.
+        guard let json = try? JSONValue.parse(body), json["ok"]?.bool == false,
+            let code = json["error_code"]?.int, let description = json["description"]?.text
+        else { return nil }
+        return (Int(clamping: code), description, json)
+    }
+
     /// Sorts an HTTP answer. `retryAfter` is the value of the header of that name.
     public static func classify(
         status: Int, retryAfter: Text? = nil, body: [UInt8]
     ) -> BotAnswer {
-        let json = try? JSONValue.parse(body)
-        if json?["ok"]?.bool == true, (200...299).contains(status), let result = json?["result"] {
+        if (200...299).contains(status), let json = try? JSONValue.parse(body),
+            json["ok"]?.bool == true, let result = json["result"]
+        {
             return .ok(result)
         }
-        let code = json?["error_code"]?.int.map { Int(clamping: $0) } ?? status
-        let description = json?["description"]?.text ?? Text("HTTP status \(status)")
+        guard let error = errorBody(body) else {
+            return .unavailable(reason: Text("HTTP status \(status)"))
+        }
+        let (code, description, json) = error
         switch code {
         case 429:
-            let told = json?["parameters"]?["retry_after"]?.int
+            let told = json["parameters"]?["retry_after"]?.int
             let header = retryAfter.flatMap { Int64($0.string) }
             let seconds = Int(clamping: max(1, told ?? header ?? 1))
             return .retryAfter(seconds: min(seconds, longestRetryAfter), reason: description)
@@ -50,7 +89,7 @@ public enum BotAnswer: Hashable, Sendable {
 public struct BotFailure: Hashable, Sendable {
     /// What it means for us.
     public var kind: Kind
-    /// The `error_code`, or the HTTP status without one.
+    /// The `error_code`.
     public var code: Int
     /// Telegram's words.
     public var description: Text

@@ -45,6 +45,11 @@ public enum UTF8Form {
         bytes.withUnsafeBufferPointer { isValid($0) }
     }
 
+    /// These bytes with U+FFFD in place of each malformed sequence.
+    public static func repaired(_ bytes: [UInt8]) -> [UInt8] {
+        Array(String(decoding: bytes, as: UTF8.self).utf8)
+    }
+
     /// Appends the sequence of one code point; a surrogate becomes U+FFFD.
     @inlinable public static func append(_ codePoint: UInt32, to bytes: inout [UInt8]) {
         switch codePoint {

@@ -163,11 +163,25 @@ import Wire
     @Test(
         arguments: [
             (500, "oops"), (502, "<html>Bad Gateway</html>"), (200, "not JSON"), (200, "{}"),
-            (200, #"{"ok":true}"#), (302, ""), (503, ""),
+            (200, #"{"ok":true}"#), (302, ""), (503, ""), (400, ""),
+            (401, "<html>Unauthorized</html>"), (403, "<html>Forbidden</html>"), (404, "Not Found"),
+            (409, "[]"), (429, "<html>Slow down</html>"), (403, #"{"message":"Forbidden"}"#),
+            (403, #"{"ok":false,"error":"denied"}"#), (403, #"{"ok":true,"result":true}"#),
+            (403, #"{"error_code":403,"description":"Forbidden"}"#), (200, #"{"result":[]}"#),
         ] as [(Int, String)])
     func `trouble on the way`(status: Int, body: String) {
         #expect(
             Self.classify(status, body) == .unavailable(reason: Text("HTTP status \(status)")))
+        #expect(!BotAnswer.isFromBotAPI(status: status, body: Array(body.utf8)))
+    }
+
+    @Test(
+        arguments: [
+            (200, #"{"ok":true,"result":[]}"#), (200, #"{ "result": {"ok": false}, "ok": true }"#),
+            (403, #"{"ok":false,"error_code":403,"description":"Forbidden"}"#),
+        ] as [(Int, String)])
+    func `the Bot API's own responses`(status: Int, body: String) {
+        #expect(BotAnswer.isFromBotAPI(status: status, body: Array(body.utf8)))
     }
 
     @Test func `trouble at Telegram keeps its words`() {

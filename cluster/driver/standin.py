@@ -144,6 +144,11 @@ class StandIn:
         self.post(f"/standin/bots/{bot}/faults", {
             "method": "messages", "effect": "slow_429", "count": count, "stored": stored})
 
+    def gateway_page(self, bot: str, status: int, method: str = "*", count: int = 100_000) -> None:
+        """The next calls get a gateway's HTML page with this status, and have no effect."""
+        self.post(f"/standin/bots/{bot}/faults", {
+            "method": method, "effect": "gateway", "code": status, "count": count})
+
     def flood_wait(self, bot: str, seconds: int, chats: list[int] | None = None) -> None:
         """Refuses messages and edits in these chats, or in all, with 429. 0 seconds ends that."""
         self.post(f"/standin/bots/{bot}/flood-wait", {"seconds": seconds, "chats": chats})

@@ -307,6 +307,7 @@ enum FailureCause: String, CaseIterable {
                 "Telegram does not allow this message to be deleted, usually because it is "
                     + "over 48 hours old. Send a correction instead."
             )
+        // Only in the histories that 0.6.0 and earlier releases stored.
         case .proxyRefused:
             (
                 ["http status 4"],

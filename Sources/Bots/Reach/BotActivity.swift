@@ -1,6 +1,6 @@
 import HTTP
+import Telegram
 import Transport
-import Wire
 
 /// Signs that the Bot API may be unreachable, from the calls of a client and its siblings. Loop's
 /// thread only.
@@ -45,9 +45,6 @@ final class BotActivity {
     /// of a gateway or firewall does not, whatever its status.
     static func isFromBotAPI(_ result: Result<HTTPResponse, BotClient.Failure>) -> Bool {
         guard case .success(let response) = result, response.status < 500 else { return false }
-        // Successful responses can be large, so they are not parsed.
-        if (200...299).contains(response.status) { return response.body.first == UInt8(ascii: "{") }
-        // A body that is not JSON is the answer "no".
-        return (try? JSONValue.parse(response.body))?["ok"]?.bool != nil
+        return BotAnswer.isFromBotAPI(status: response.status, body: response.body)
     }
 }

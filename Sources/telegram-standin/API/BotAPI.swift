@@ -61,6 +61,9 @@ struct BotAPI {
         case nil: perform(method, of: bot, arguments, answer: done)
         case .fail(let code, let description, let retryAfter):
             done(retryAfter.map { .tooMany(seconds: $0) } ?? .error(code, description))
+        case .gateway(let status):
+            let page = "<html><body><h1>Error \(status)</h1></body></html>"
+            answer(HTTPResponse(status: status, contentType: "text/html", body: Array(page.utf8)))
         case .drop: answer(nil)
         case .dropAfterwards: perform(method, of: bot, arguments) { _ in answer(nil) }
         case .delay(let milliseconds):

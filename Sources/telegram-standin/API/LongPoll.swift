@@ -79,7 +79,7 @@ final class LongPoll {
     private func finish() {
         let updates = bot.pending.keys.sorted().prefix(limit).compactMap { id -> JSONValue? in
             guard let update = bot.pending[id] else { return nil }
-            return try? JSONValue.parse(Bot.body(of: update))
+            return JSONValue.verbatim(Bot.body(of: update))
         }
         end(with: .ok(.array(Array(updates))))
     }

@@ -102,8 +102,19 @@ struct BotControl {
         let user =
             members[0].value["chat"]?["id"]?.int ?? members[0].value["from"]?["id"]?.int
         let id = bot.push(
-            kind, members[0].value, queue: user ?? bot.nextUpdateID, lifetime: 86_400)
+            kind, Self.withBytes(members[0].value), queue: user ?? bot.nextUpdateID,
+            lifetime: 86_400)
         return ["update_id": id.map { .int($0) } ?? nil]
+    }
+
+    /// Replaces each `{"hex_bytes": "ff00"}` with a string of those bytes.
+    private static func withBytes(_ value: JSONValue) -> JSONValue {
+        if let hex = value["hex_bytes"]?.text, let bytes = Hex.decode(hex.utf8) {
+            return .binaryString(bytes)
+        }
+        if let elements = value.elements { return .array(elements.map { withBytes($0) }) }
+        guard let members = value.members else { return value }
+        return .object(members.map { JSONValue.Member($0.name, withBytes($0.value)) })
     }
 
     /// `{method?, count?, effect, ...}`.
@@ -116,6 +127,7 @@ struct BotControl {
                 code: Int(clamping: body["code"]?.int ?? 500),
                 description: body["description"]?.text ?? "Internal Server Error",
                 retryAfter: body["retry_after"]?.int.map { Int(clamping: $0) })
+        case "gateway": effect = .gateway(status: Int(clamping: body["code"]?.int ?? 502))
         case "drop": effect = .drop
         case "drop_afterwards": effect = .dropAfterwards
         case "delay": effect = .delay(milliseconds: milliseconds)
@@ -123,7 +135,9 @@ struct BotControl {
         case "slow_429": effect = .slow429(isStored: body["stored"]?.bool ?? false)
         default:
             throw ControlError(
-                400, "effect must be fail, drop, drop_afterwards, delay, delay_answer or slow_429")
+                400,
+                "effect must be fail, gateway, drop, drop_afterwards, delay, delay_answer or "
+                    + "slow_429")
         }
         return Fault(
             method: body["method"]?.string?.lowercased() ?? "*", effect: effect,

@@ -11,7 +11,8 @@ import Wire
 ///     POST   /standin/bots/B/webhook-route              {address, error?}: connections to it fail
 ///     POST   /standin/bots/B/lose-data-centre|restore-data-centre
 ///     POST   /standin/bots/B/flood-wait                 {seconds, chats?}
-///     POST   /standin/bots/B/updates                    {kind: value}: any update
+///     POST   /standin/bots/B/updates                    {kind: value}: any update; {hex_bytes}
+///                                                       in it becomes a string of those bytes
 ///     POST   /standin/bots/B/configure                  {delay_milliseconds?, rate_limited?,
 ///                                                       privacy_mode?, joins_groups?,
 ///                                                       business_mode?, records_requests?}

@@ -6,6 +6,8 @@ struct Fault {
     enum Effect {
         /// The call is not done and this error is answered.
         case fail(code: Int, description: Text, retryAfter: Int?)
+        /// The call is not done, and a gateway responds with an HTML page of this status.
+        case gateway(status: Int)
         /// The call is not done and the connection is closed without an answer.
         case drop
         /// The call is done and the connection is closed without an answer.

@@ -64,6 +64,16 @@ def test_a_webhook_that_another_program_took_is_reported(new_bot, taker):
     wait_causes(bot, within=15)
 
 
+@pytest.mark.parametrize("status", [200, 401, 404])
+def test_a_gateways_page_is_reported_as_an_outage(new_bot, status):
+    bot = new_bot()
+    bot.standin.gateway_page(bot.desk.bot, status)
+    wait_causes(bot, "outage")
+    assert "tokenRefused" not in json.dumps(bot.admin.get(f"{bot.path}/checkup"))
+    bot.recover()
+    wait_causes(bot)
+
+
 def test_a_rival_poller_is_reported(new_bot):
     bot = new_bot(intake="polling")
 

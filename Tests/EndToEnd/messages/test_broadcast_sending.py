@@ -80,6 +80,20 @@ def desk(evicting):
     return Desk(evicting, evicting.standin, ["Ana"], project={"assignOffline": {"afterSeconds": 0}})
 
 
+def test_a_gateways_refusal_makes_no_customer_unreachable(desk):
+    mailing = Mailing(desk, 20)
+    desk.standin.gateway_page(desk.bot, 403)
+    mailing.do("start")
+    desk.cluster.advance(8)
+    request(desk.standin.url, "DELETE", f"/standin/bots/{desk.bot}/faults")
+    hurry_until(desk, "the broadcast ends", lambda: sum(
+        mailing.report().get(name, 0) for name in ("sent", "uncertain")) == 20)
+    assert mailing.report()["sent"] >= 10
+    mailing.draft(text="Second sale")
+    mailing.do("start")
+    hurry_until(desk, "everybody gets the next one", lambda: mailing.report().get("sent") == 20)
+
+
 @pytest.mark.alone
 def test_a_reply_overtakes_a_broadcast_that_keeps_the_rate_and_can_be_stopped(desk):
     mailing = Mailing(desk, 130)

@@ -149,6 +149,30 @@ def test_a_prompt_429_of_8_seconds_is_a_rate_limit(new_shop):
     assert shop.copies(*shop.users) == [1]
 
 
+@pytest.mark.parametrize("status", [200, 302, 400, 401, 403, 404, 409, 413, 429])
+def test_a_gateways_page_is_a_fault_of_the_connection(new_shop, status):
+    shop = new_shop(2)
+    first, second = shop.users
+    shop.standin.gateway_page(shop.bot, status)
+    shop.reply(first)
+    shop.wait_states([first], "uncertain")
+    shop.reply(second)
+    assert shop.wait_holds(second) == [{"reason": "outage"}]
+    request(shop.standin.url, "DELETE", f"/standin/bots/{shop.bot}/faults")
+    shop.wait_states([second], "sent")
+    shop.reply(first)
+    shop.cluster.advance_until("the next reply", lambda: shop.copies(first, second) == [1, 1])
+
+
+def test_a_bot_program_gets_a_502_for_a_gateways_page(new_shop):
+    shop = new_shop(1, botProgram={"enabled": True})
+    shop.standin.gateway_page(shop.bot, 403, "sendMessage")
+    target = f"{PROGRAM_PATH}/bot{shop.desk.token}/sendMessage?chat_id={shop.users[0]}&text=Hi"
+    response = request(shop.cluster[1].url, "GET", target)
+    assert (response.status, response.json()["error_code"]) == (502, 502)
+    assert "HTTP status 403" in response.json()["description"]
+
+
 def test_a_bot_program_gets_the_slow_429_unchanged(new_shop):
     shop = new_shop(1, botProgram={"enabled": True})
     shop.standin.slow_429(shop.bot)

@@ -54,7 +54,8 @@ final class UpdatePipeline {
         let source = UpdateSource.webhook(exchange.answering, started: responder.loop.now)
         do {
             let project = try authenticator.project(of: exchange.request)
-            decode(exchange.request.body, of: project, from: source)
+            // Telegram passes on a button's data or an invoice's payload even if it is no text.
+            decode(UTF8Form.repaired(exchange.request.body), of: project, from: source)
         } catch {
             responder.finish(source, error)
         }
