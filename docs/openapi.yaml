@@ -10516,11 +10516,13 @@ components:
         until: {$ref: '#/components/schemas/Time', description: When a rate limit ends.}
         cause:
           type: string
-          enum: [tokenRejected, otherPoller, otherWebhook, noWebhook, updatesFailing, outage, rateLimit, frozen]
+          enum: [tokenRejected, loggedOut, otherPoller, otherWebhook, noWebhook, updatesFailing, outage, rateLimit,
+            frozen]
           description: |
             Only for managers.
 
             - `tokenRejected`: The token is revoked or cannot be decrypted.
+            - `loggedOut`: Somebody has called `logOut`. Below feature level 8, this is `tokenRejected`.
             - `otherPoller`: Another program calls `getUpdates`.
             - `otherWebhook`: Another program has the bot's webhook.
             - `noWebhook`: The webhook was removed.
@@ -12645,7 +12647,7 @@ components:
               code:
                 description: The kind of finding. Later releases may add codes; show `text` for an unknown one.
                 type: string
-                enum: [clocksAgree, logTimeAhead, logTimeBehind, clockAhead, clockBehind, more, bot, noToken,
+                enum: [clocksAgree, logTimeAhead, logTimeBehind, clockAhead, clockBehind, more, bot, noToken, botLoggedOut,
                   tokenRefused, otherBot, botFrozen, telegramUnavailable, webhook, noWebhook, foreignWebhook, otherAddress,
                   updatesPending, webhookError, webhookNotChecked, polling, webhookBlocksPolling, pollingFails,
                   syncFails, missingUpdates, noLinks, linksWork, linkDisabled, linkExpired, linkToOtherBot,

@@ -396,6 +396,8 @@ extension Behaviour {
     @inlinable public static var erasedOptOuts: Self { Self(.eighth) }
     /// An agent who does nothing while a customer waits is absent.
     @inlinable public static var idleAgents: Self { Self(.eighth) }
+    /// A bot that was logged out has a problem of its own, instead of that of a rejected token.
+    @inlinable public static var loggedOutBots: Self { Self(.eighth) }
     /// A transfer out of a pool ends its restriction, and one into a pool ignores the scope.
     @inlinable public static var poolTransferRules: Self { Self(.eighth) }
     /// The raise turns on `reassignWhenAway` and the default handover command.

@@ -136,6 +136,12 @@ import Wire
         #expect(BotFailure.Kind(reason: Text(description)) == kind)
     }
 
+    @Test func `a bot that was logged out is blocked`() {
+        let failure = BotFailure(kind: .badRequest, code: 400, description: "Logged out")
+        #expect(Self.classify(400, Self.error(400, "Logged out")) == .failed(failure))
+        #expect(failure.blocksBot)
+    }
+
     @Test func `a group that moved`() {
         let body = Self.error(
             400, "Bad Request: group chat was upgraded to a supergroup chat",

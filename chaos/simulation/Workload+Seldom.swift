@@ -119,7 +119,10 @@ extension Workload {
         if message.broadcast == nil, cluster.chance.happens(permille: 500) {
             return try submit(.sending(.postpone([message.id], until: until)))
         }
-        let causes = BotProblem.Cause.allCases.filter { _ in cluster.chance.happens(permille: 200) }
+        let knowsLogOut = view?.state.level.has(.loggedOutBots) == true
+        let causes = BotProblem.Cause.allCases.filter {
+            ($0 != .loggedOut || knowsLogOut) && cluster.chance.happens(permille: 200)
+        }
         let problems = causes.map {
             BotProblem($0, since: message.at, until: $0 == .rateLimit ? until : nil)
         }

@@ -44,6 +44,7 @@ struct CodedFinding {
         case .bot(let username): Self("bot", .init(username: username.string))
         case .noToken: Self("noToken")
         case .tokenRefused(let reason): Self("tokenRefused", .init(reason: reason.string))
+        case .loggedOut: Self("botLoggedOut")
         case .otherBot(let username, let expected):
             Self("otherBot", .init(username: username.string, expected: [expected.string]))
         case .frozen: Self("botFrozen")

@@ -21,6 +21,7 @@ extension CheckupWords {
     private func fix(_ finding: Checkup.TelegramFinding) -> String? {
         switch finding {
         case .noToken, .tokenRefused, .webhookNotAsked: "\(Self.newToken)."
+        case .loggedOut: IntakeFailure.loggedOutAdvice
         case .otherBot:
             "In the project settings, correct either the bot token or the bot username."
         case .frozen: "Contact Telegram's support, and then send the failed replies again."

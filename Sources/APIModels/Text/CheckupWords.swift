@@ -69,6 +69,7 @@ package struct CheckupWords {
         case .bot(let username): "The bot token belongs to @\(username)."
         case .noToken: "The project has no bot token, or this cluster cannot decrypt it."
         case .tokenRefused(let reason): "Telegram rejected the bot token: \(reason)."
+        case .loggedOut: "The bot was logged out of its Bot API server, which refuses every call."
         case .otherBot(let username, let expected):
             "The bot token belongs to @\(username), but the project's bot username is @\(expected)."
         case .frozen: "Telegram has frozen the bot, and refuses its messages."

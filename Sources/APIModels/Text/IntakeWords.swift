@@ -1,5 +1,12 @@
 import Routing
 
+extension IntakeFailure {
+    /// What to do after `logOut`, which also removes the webhook.
+    package static let loggedOutAdvice =
+        "If the bot is moving to another server, ask an operator to set telegram.apiURL. "
+        + "Otherwise, wait up to 30 minutes. Then register the webhook again."
+}
+
 extension IntakeFailure.Cause {
     /// What to do about the failure.
     package var advice: String {

@@ -55,6 +55,7 @@ extension API.BotProblem {
         let (cause, stopsReceiving, stopsSending) =
             switch problem.cause {
             case .tokenRejected: ("tokenRejected", true, true)
+            case .loggedOut: ("loggedOut", true, true)
             case .otherPoller: ("otherPoller", true, false)
             case .otherWebhook: ("otherWebhook", true, false)
             case .noWebhook: ("noWebhook", true, false)

@@ -78,7 +78,7 @@ package final class BotWatch: Job {
                 noticed[problem.cause] = problem.since
                 switch problem.cause {
                 case .outage: isUnavailable = true
-                case .tokenRejected: finding = problem.cause
+                case .tokenRejected, .loggedOut: finding = problem.cause
                 case .otherWebhook, .noWebhook, .updatesFailing:
                     (finding, judge.hadWebhook) = (problem.cause, true)
                     judge.isReplaced = problem.cause != .updatesFailing
@@ -173,7 +173,7 @@ package final class BotWatch: Job {
             let isDue = bot.isUnavailable || bot.probedAt + Limits.probePause <= node.loop.now
             if isDue, let token = node.secrets.botToken(of: project) { return probe(bot, token) }
         case .failure(let error) where error.failure.cause == .unauthorized:
-            (bot.status, bot.finding) = (Status(isTokenRejected: true), .tokenRejected)
+            (bot.status, bot.finding) = (Status(isTokenRejected: true), problem(of: error.failure))
             bot.isUnavailable = false
         // This call is limited only while the bot is not authorised, and then nothing is delivered.
         case .failure(let error) where error.failure.cause == .rateLimited:
@@ -232,7 +232,7 @@ package final class BotWatch: Job {
         let limitEnd = node.delivery.rateLimitEnd(of: project.id)
         let isFrozen = node.delivery.frozenAt[project.id].map { now - $0 < Limits.frozen } ?? false
         let causes: [BotProblem.Cause?] = [
-            bot.finding, project.intake.pollFailure.map { Self.cause(of: $0.cause) },
+            bot.finding, project.intake.pollFailure.map { problem(of: $0) },
             isDown ? .outage : nil, limitEnd == nil ? nil : .rateLimit,
             isFrozen ? .frozen : nil,
         ]
@@ -251,8 +251,9 @@ package final class BotWatch: Job {
         }
     }
 
-    private static func cause(of pollFailure: IntakeFailure.Cause) -> BotProblem.Cause {
-        switch pollFailure {
+    private func problem(of failure: IntakeFailure) -> BotProblem.Cause {
+        if failure.isLoggedOut, node.read({ $0.level.has(.loggedOutBots) }) { return .loggedOut }
+        return switch failure.cause {
         case .unavailable: .outage
         case .unauthorized: .tokenRejected
         case .otherPoller: .otherPoller

@@ -22,7 +22,7 @@ public struct IntakeFailure: Error, Hashable, Sendable {
     public enum Cause: UInt8, Sendable {
         /// No response, or a server error.
         case unavailable = 0
-        /// The token is wrong or revoked.
+        /// The token is wrong or revoked, or the bot was logged out.
         case unauthorized = 1
         /// HTTP 429.
         case rateLimited = 2
@@ -42,6 +42,9 @@ public struct IntakeFailure: Error, Hashable, Sendable {
     public let cause: Cause
     /// Telegram's description or the network error, without a final full stop.
     public let reason: Text
+
+    /// Whether somebody has called `logOut`, after which the server refuses every call of the bot.
+    public var isLoggedOut: Bool { reason == "Logged out" }
 
     /// A failure whose reason is shortened to `reasonBytes`.
     public init(_ cause: Cause, _ reason: Text) {

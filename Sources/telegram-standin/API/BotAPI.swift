@@ -39,6 +39,7 @@ struct BotAPI {
         let isKnown = Self.methods.contains(method)
         world.calls[isKnown ? method : "unknown", default: 0] += 1
         bot.note(call: method, arguments)
+        if world.clock.seconds < bot.loggedOutUntil { return answer(Reply.loggedOut.response) }
         guard bot.dataCentre.isLost, isKnown, !Self.localMethods.contains(method) else {
             return attempt(method, of: bot, arguments, answer: answer)
         }
@@ -152,7 +153,10 @@ struct BotAPI {
         case "setmycommands": answer(commands.set(arguments.json("commands")?.elements ?? []))
         case "deletemycommands": answer(commands.set([]))
         case "getmycommands": answer(commands.get())
-        case "setchatmenubutton", "setmydescription", "setmyshortdescription", "close", "logout":
+        case "logout":
+            world.logOut(bot)
+            answer(.ok(true))
+        case "setchatmenubutton", "setmydescription", "setmyshortdescription", "close":
             answer(.ok(true))
         default: answer(.error(404, "Not Found: method not found"))
         }

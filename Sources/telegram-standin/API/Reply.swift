@@ -44,6 +44,9 @@ enum Reply {
         return .json(code, body)
     }
 
+    /// The response to every call after `logOut`.
+    static var loggedOut: Reply { .error(400, "Logged out") }
+
     /// A call that is wrong in some way.
     static func bad(_ what: String) -> Reply { .error(400, Text("Bad Request: \(what)")) }
 

@@ -27,6 +27,8 @@ final class Bot {
     var faults = FaultList()
     var dataCentre = DataCentre()
     var floodWaits = FloodWaits()
+    /// Until when every call is refused after `logOut`, in Telegram's seconds.
+    var loggedOutUntil = -Double.infinity
     /// The webhook addresses, as `host:port`, to which no connection succeeds, with the error.
     var unreachableWebhooks: [String: Text] = [:]
     /// Where updates go; nil leaves them to `getUpdates`.

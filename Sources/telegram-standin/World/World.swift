@@ -83,6 +83,15 @@ final class World {
         botsByToken[newToken] = bot
     }
 
+    /// Erases a bot's webhook and pending updates, and refuses its calls for ten minutes.
+    func logOut(_ bot: Bot) {
+        bot.loggedOutUntil = clock.seconds + 600
+        bot.webhook?.stop()
+        bot.longPoll?.end(with: .loggedOut)
+        (bot.webhook, bot.allowedUpdates) = (nil, nil)
+        bot.forgetAll()
+    }
+
     /// An ID for a button press, an inline query or a checkout.
     func newQueryID() -> Text { Text("\(UInt64.random(in: 1 << 60..<1 << 62, using: &random))") }
 

@@ -64,6 +64,16 @@ def test_a_webhook_that_another_program_took_is_reported(new_bot, taker):
     wait_causes(bot, within=15)
 
 
+@pytest.mark.parametrize("project", [{}, {"intake": "polling"}], ids=["webhook", "polling"])
+def test_a_bot_that_was_logged_out_is_reported(new_bot, project):
+    bot = new_bot(**project)
+    assert bot.telegram("logOut")["ok"]
+    [problem] = wait_causes(bot, "loggedOut")
+    assert (problem["stopsReceiving"], problem["stopsSending"]) == (True, True)
+    checkup = json.dumps(bot.admin.get(f"{bot.path}/checkup"))
+    assert "botLoggedOut" in checkup and "tokenRefused" not in checkup
+
+
 @pytest.mark.parametrize("status", [200, 401, 404])
 def test_a_gateways_page_is_reported_as_an_outage(new_bot, status):
     bot = new_bot()

@@ -65,6 +65,15 @@ import Wire
         #expect(unknown == .refused(.notFound))
     }
 
+    @Test func `Only level 8 can report that a bot was logged out`() {
+        let since = World().time
+        let levels = [BotProblem.Cause.tokenRejected, .loggedOut].map { cause in
+            SendingCommand.reportProblems(ProjectID(1), [BotProblem(cause, since: since)])
+                .traits.level
+        }
+        #expect(levels == [FeatureLevel.seventh, .eighth])
+    }
+
     @Test func `A reply is queued, committed as sending, and gone once sent`() throws {
         var (world, ana, session) = desk()
         let id = reply(&world, session, ana)

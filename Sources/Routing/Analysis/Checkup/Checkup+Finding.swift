@@ -43,6 +43,8 @@ extension Checkup {
         case noToken
         /// Telegram does not know the token; its words.
         case tokenRefused(reason: Text)
+        /// Somebody has called `logOut`.
+        case loggedOut
         /// The token is of another bot than the project says.
         case otherBot(username: Text, expected: Text)
         /// Telegram has frozen the bot, and refuses its messages.
@@ -87,6 +89,7 @@ extension Checkup {
                     ? .problem : kinds == ["message_reaction"] ? .ok : .warning
             case .silent, .webhookNotAsked: .unknown
             case .otherAddress, .updatesWait, .webhookError: .warning
+            case .loggedOut: .problem
             case .noToken, .tokenRefused, .otherBot, .noWebhook, .foreignWebhook: .problem
             }
         }

@@ -6,6 +6,8 @@ extension RoutingState {
         let expected = rooms[slot].project.settings.botUsername
         switch bot {
         case .noToken: return [.noToken]
+        case .refused(let reason) where IntakeFailure(.unauthorized, reason).isLoggedOut:
+            return [.loggedOut]
         case .refused(let reason): return [.tokenRefused(reason: reason)]
         case .silent(let reason): return [.silent(reason: reason)]
         case .told(let username) where username.lowercased == expected.lowercased:
@@ -27,6 +29,8 @@ extension RoutingState {
         }
         if let failure = project.intake.syncFailure { failures.append(.syncFails(failure)) }
         switch evidence.webhook {
+        case .refused(let reason) where IntakeFailure(.unauthorized, reason).isLoggedOut:
+            return [.loggedOut]
         case .noToken, .refused: return failures + [.webhookNotAsked]
         case .silent(let reason): return failures + [.silent(reason: reason)]
         case .told(let told) where project.isPolled && told.url.isEmpty:

@@ -56,7 +56,10 @@ extension SendingCommand: CommandFamily {
         switch self {
         case .postpone, .removed: CommandTraits(.fifth, isIdempotent: true)
         case .dropFormatting: CommandTraits(.sixth, isIdempotent: true)
-        case .reportProblems: CommandTraits(.seventh, isIdempotent: true)
+        case .reportProblems(_, let problems):
+            CommandTraits(
+                problems.contains { $0.cause == .loggedOut } ? .eighth : .seventh,
+                isIdempotent: true)
         }
     }
 

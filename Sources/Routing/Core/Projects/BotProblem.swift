@@ -7,6 +7,8 @@ public struct BotProblem: Hashable, Sendable {
     public enum Cause: UInt8, CaseIterable, Sendable {
         /// The token is revoked or cannot be decrypted.
         case tokenRejected = 0
+        /// Somebody has called `logOut`. Needs level 8.
+        case loggedOut = 18
         /// Another program calls `getUpdates`.
         case otherPoller = 1
         /// The bot's webhook belongs to another program.

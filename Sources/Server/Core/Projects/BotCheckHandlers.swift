@@ -39,6 +39,8 @@ struct BotCheckHandlers: Handlers {
             case .success(let bot):
                 call.respond(
                     Bot(id: "\(bot.id)", username: bot.username.string, name: bot.name.string))
+            case .failure(let error) where error.failure.isLoggedOut:
+                call.respond(error.problem(note: "The token could not be checked."))
             case .failure(let error) where error.failure.cause == .unauthorized:
                 call.respond(Problem.tokenRejected)
             case .failure(let error):

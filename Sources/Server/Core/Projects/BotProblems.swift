@@ -12,6 +12,7 @@ extension BotCallFailure {
             502, "telegram", "Telegram request failed",
             detail: note.map { "\(sentence) \($0)" } ?? sentence,
             hint: hint ?? (failure.cause == .rateLimited ? wait : failure.cause.advice))
+        if failure.isLoggedOut { problem.hint = IntakeFailure.loggedOutAdvice }
         if failure.cause == .rateLimited { problem.retryAfter = Int64(retryAfter) }
         return problem
     }

@@ -34,7 +34,9 @@ struct BotVerifier: ContextUser {
             switch result {
             case .success(let bot)?: username = bot.username
             case .failure(let error)? where error.failure.cause == .unauthorized:
-                if given != nil { return call.respond(Problem.tokenRejected) }
+                if given != nil, !error.failure.isLoggedOut {
+                    return call.respond(Problem.tokenRejected)
+                }
             case .failure?, nil:
                 if let stored, stored != token, stored.utf8.starts(with: token.utf8) {
                     return call.respond(Self.truncated)
