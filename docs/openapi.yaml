@@ -10680,7 +10680,8 @@ components:
             `successful_payment`, `refunded_payment`, `invoice`, `paid_media`, `poll`, `poll_option_added`,
             `poll_option_deleted`, `checklist`, `checklist_tasks_added`, `checklist_tasks_done`, `dice`, `game`, `story`,
             `users_shared`, `user_shared`, `chat_shared`, `web_app_data`, `passport_data`, `gift`, `gift_upgrade_sent`,
-            `unique_gift`, `giveaway`, `giveaway_created`, `giveaway_winners` and `giveaway_completed`.
+            `unique_gift`, `giveaway`, `giveaway_created`, `giveaway_winners`, `giveaway_completed`,
+            `ton_wallet_transfer` and `widget`.
         writtenAt:
           $ref: '#/components/schemas/Time'
           description: >-

@@ -134,6 +134,11 @@ extension Command {
 }
 
 extension RoutingState {
+    /// The cluster has reached a new feature level.
+    mutating func didRaiseLevel() {
+        if level.introduces(.widgetUpdates) { extendDefaultUpdateKinds() }
+    }
+
     /// The ingress did not know yet of the project's program or latest menu. It repeats the update.
     @inline(__always)
     func refusal(ofPlain update: InboundUpdate) -> Refusal? {

@@ -406,4 +406,6 @@ extension Behaviour {
     @inlinable public static var reminders: Self { Self(.eighth) }
     /// `/stop` also unsubscribes a customer whose chat a bot program has.
     @inlinable public static var stopWithProgram: Self { Self(.eighth) }
+    /// A bot program's default updates include widget queries, which expire after 150 seconds.
+    @inlinable public static var widgetUpdates: Self { Self(.eighth) }
 }

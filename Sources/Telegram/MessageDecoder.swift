@@ -248,7 +248,7 @@ struct MessageDecoder {
         "direct_message_price_changed", "channel_chat_created", "community_chat_added",
         "community_chat_removed", "community_chat_joined", "suggested_post_approved",
         "suggested_post_approval_failed", "suggested_post_declined", "suggested_post_paid",
-        "suggested_post_refunded",
+        "suggested_post_refunded", "paid_messages_waived",
     ]
 }
 
@@ -264,7 +264,7 @@ extension Message {
             return rich.isTruncated
         }
         payment = PaymentFacts(kind, value)
-        // Paid media has a caption.
+        // Paid media and widgets have a caption.
         if !text.isEmpty { summary.utf8 += [UInt8(ascii: "\n")] + text.utf8 }
         let shift = Int64(MessageText.utf16Units(summary) - MessageText.utf16Units(text))
         for index in entities.indices { entities[index].offset &+= shift }

@@ -50,6 +50,9 @@ enum MessageSummary {
     private static let writers: [Text: Lines] = [
         "successful_payment": { payment("Payment", $0) },
         "refunded_payment": { payment("Refund", $0) },
+        "ton_wallet_transfer": { transfer($0) },
+        // Its `html` is a program, not words.
+        "widget": { _ in ["Widget"] },
         "invoice": {
             [labelled("Invoice", $0.words("title")), amount($0), $0.words("description")]
         },
@@ -98,6 +101,16 @@ enum MessageSummary {
             detail("Shipping option", payment.words("shipping_option_id")),
             detail("Telegram charge ID", payment.words("telegram_payment_charge_id")),
             detail("Provider charge ID", payment.words("provider_payment_charge_id")),
+        ]
+    }
+
+    /// The amount is a string of digits, and negative for an outgoing transfer.
+    private static func transfer(_ transfer: JSONValue) -> [String] {
+        let sum: String = Int64(transfer.words("amount")).map { Money.ton($0) } ?? ""
+        return [
+            labelled("Wallet transfer", sum), detail("Comment", transfer.words("comment")),
+            detail("Wallet address", transfer.words("peer_address")),
+            detail("Transaction ID", transfer.words("transaction_id")),
         ]
     }
 

@@ -8,6 +8,14 @@ enum Money {
         return "\(decimal(amount, currency: currency)) \(currency)"
     }
 
+    /// For example `1.5 TON`, without the zeros that would fill its nine places.
+    static func ton(_ amount: Int64) -> String {
+        var digits = decimal(amount, currency: "TON")
+        while digits.last == "0" { digits.removeLast() }
+        if digits.last == "." { digits.removeLast() }
+        return "\(digits) TON"
+    }
+
     /// The number alone, such as `12.50`.
     static func decimal(_ amount: Int64, currency: Text) -> String {
         MinorUnits.decimal(Int128(amount), exponent: MinorUnits.exponent(of: currency) ?? 2)

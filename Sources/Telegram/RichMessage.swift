@@ -44,7 +44,10 @@ struct RichMessage {
             mark("bold", from: start)
             breakLine()
         }
-        write(content: block)
+        // An expandable quote of one paragraph repeats it in `text`, for older programs.
+        let repeatsBlocks =
+            block.field("type") == "expandable_blockquote" && !block.all("blocks").isEmpty
+        if !repeatsBlocks { write(content: block) }
         write(blocks: block)
         write(items: block.all("items"))
         write(rows: block.all("cells"))

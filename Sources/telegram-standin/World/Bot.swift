@@ -221,7 +221,7 @@ final class Bot {
         "poll_answer", "my_chat_member", "chat_join_request", "business_connection",
         "business_message", "edited_business_message", "deleted_business_messages",
         "purchased_paid_media", "chat_boost", "removed_chat_boost", "subscription",
-        "stopped_message_generation",
+        "stopped_message_generation", "widget_query", "shared_widget_query",
     ]
     /// The kinds that are sent only when asked for.
     static let optionalUpdates: [Text] = [

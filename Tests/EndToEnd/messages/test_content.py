@@ -154,6 +154,13 @@ TASKS = [{"id": 1, "text": "Pack", "completion_date": 5}, {"id": 2, "text": "Shi
      "Payment: 12.05 EUR\nInvoice payload: giftcardz"),
     ("successful_payment", {"currency": "JPY", "total_amount": 1205}, "Payment: 1205 JPY"),
     ("successful_payment", {"currency": "KWD", "total_amount": 5}, "Payment: 0.005 KWD"),
+    ("ton_wallet_transfer",
+     {"transaction_id": "T", "peer_address": "UQa", "amount": "1500000000", "comment": "giftcardz"},
+     "Wallet transfer: 1.5 TON\nComment: giftcardz\nWallet address: UQa\nTransaction ID: T"),
+    ("ton_wallet_transfer", {"amount": "-20000000000"}, "Wallet transfer: -20 TON"),
+    ("ton_wallet_transfer", {"amount": "1"}, "Wallet transfer: 0.000000001 TON"),
+    ("ton_wallet_transfer", {"amount": "many"}, "Wallet transfer"),
+    ("widget", {"html": "<script>play()</script>"}, "Widget"),
     ("invoice", {"title": "Tea", "currency": "XTR", "total_amount": 50},
      "Invoice: Tea\n50 Telegram Stars"),
     ("poll", {"question": "When?", "options": [{"text": "Now", "voter_count": 2}, {"text": "No"}]},
@@ -179,6 +186,27 @@ def test_other_content_has_a_summary(desk, kind, value, text):
     assert (item["messageKind"], item["text"], item["summary"]) == (kind, text, True)
     assert "unsupported" not in item
     assert (last["text"], last["summary"]) == (text, True)
+
+
+def test_a_widget_shows_its_caption(desk):
+    item, _ = shown(desk, widget={"html": "<b>a</b>"}, caption="My score")
+    assert item["text"] == "Widget\nMy score"
+
+
+def test_a_waived_fee_opens_no_session(desk):
+    user = new_user()
+    post(desk, user, paid_messages_waived={})
+    assert desk.session_of(user) is None
+
+
+def test_an_expandable_quote_is_shown_once(desk):
+    def quote(text, *paragraphs):
+        return {"type": "expandable_blockquote", "text": text,
+                "blocks": [paragraph(each) for each in paragraphs]}
+
+    item, _ = shown(desk, rich_message={"blocks": [
+        quote("one", "one"), quote("", "two", "three"), quote("four")]})
+    assert item["text"] == "one\ntwo\nthree\nfour"
 
 
 def test_typed_text_cannot_pass_for_a_summary(desk):

@@ -311,7 +311,7 @@ def test_telegram_is_asked_for_the_programs_kinds(nodes, standin, intake):
 
 
 @pytest.mark.parametrize("allowed", [[], ["roundhouse_handover"]])
-def test_the_default_kinds_include_subscriptions_and_stopped_drafts(nodes, standin, allowed):
+def test_the_default_kinds_include_the_newest_ones(nodes, standin, allowed):
     shop, user = Shop(nodes, standin, "polling"), new_user()
     shop.program.poll(allowed_updates=allowed)
     direct = BotApi(standin.url, shop.token)
@@ -319,6 +319,8 @@ def test_the_default_kinds_include_subscriptions_and_stopped_drafts(nodes, stand
     for kind, content in [
         ("subscription", {"user": {"id": user}, "state": "canceled"}),
         ("stopped_message_generation", {"chat": {"id": user, "type": "private"}, "draft_id": 1}),
+        ("widget_query", {"id": "1", "from": {"id": user}, "inline_message_id": "m", "data": "a"}),
+        ("shared_widget_query", {"id": "2", "from": {"id": user}, "widget_id": "3", "data": "b"}),
     ]:
         standin.post(f"/standin/bots/{shop.bot}/updates", {kind: content})
         assert [update[kind] for update in shop.program.poll(timeout=10)] == [content]

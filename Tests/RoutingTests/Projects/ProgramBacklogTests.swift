@@ -235,6 +235,24 @@ import Wire
         #expect(AllowedUpdates(["misspelt"]) == AllowedUpdates())
     }
 
+    @Test(arguments: ["default", "handovers", "own"])
+    func `Level 8 subscribes a program on the default list to widget queries`(list: String) throws {
+        var shop = Shop(level: .seventh)
+        let former: [Text] = AllowedUpdates().spelledOut(at: .seventh)
+        #expect(!former.contains("widget_query"))
+        var names: [Text] = []
+        if list == "handovers" { names = former + [ProgramUpdate.handoverKind] }
+        if list == "own" { names = ["message"] }
+        shop.poll { $0.allowedUpdates = AllowedUpdates(names) }
+        let before = shop.world.state.project(shop.project)?.intake.pendingSync
+        shop.world.done(.raiseLevel(to: .eighth))
+        let after = shop.world.state.project(shop.project)?.intake.pendingSync
+        let kinds = shop.world.state.programUpdateKinds(of: shop.project)
+        #expect(kinds.contains("widget_query") == (list != "own"))
+        #expect((after != before) == (list != "own"))
+        try shop.check()
+    }
+
     @Test func `A late report does not displace the call that waits`() {
         var shop = Shop()
         shop.poll { $0.ticket = 2 }

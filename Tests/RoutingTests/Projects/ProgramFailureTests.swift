@@ -173,6 +173,17 @@ extension ProgramBacklogTests.Shop {
         try shop.check()
     }
 
+    @Test(arguments: [FeatureLevel.seventh, .eighth])
+    func `A widget query expires after 150 seconds from level 8`(level: FeatureLevel) throws {
+        var shop = Shop(level: level)
+        shop.send("query", .other, kind: "widget_query")
+        shop.expire(after: 140_000)
+        #expect(shop.queued == ["query"])
+        shop.expire(after: 10_000)
+        #expect(shop.queued.isEmpty == (level == .eighth))
+        try shop.check()
+    }
+
     @Test func `A press gets a person also when the last session was an agent's`() throws {
         var shop = Shop()
         shop.send("hello")

@@ -45,7 +45,8 @@ import Wire
         for var shop in [shop(optsIn: false), shop(level: .fourth)] {
             _ = shop.handOver()
             #expect(shop.queued.isEmpty)
-            #expect(shop.world.state.programUpdateKinds(of: shop.project) == AllowedUpdates().kinds)
+            let kinds = shop.world.state.programUpdateKinds(of: shop.project)
+            #expect(kinds == AllowedUpdates().kinds.sorted())
         }
     }
 

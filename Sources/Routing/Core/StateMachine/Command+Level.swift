@@ -46,6 +46,7 @@ extension RoutingState {
         if level.introduces(.protectiveDefaults) {
             for slot in rooms.indices { migrateToEighth(slot) }
         }
+        didRaiseLevel()
     }
 
     /// Gives a project the defaults that protect waiting customers, and starts the new timers.

@@ -10,7 +10,10 @@ public struct AllowedUpdates: Hashable, Sendable {
     private static let explicitKinds: [Text] = [
         "chat_member", "message_reaction", "message_reaction_count",
     ]
-    private static let defaultKinds: [Text] = legacyDefaults + laterDefaults
+    /// Telegram cannot be asked for its default and for reactions, so the default is spelled out.
+    private static let defaultKinds: [Text] = legacyDefaults + laterDefaults + widgetKinds
+    /// `apply` depends on it at feature level 8.
+    private static let widgetKinds: [Text] = ["shared_widget_query", "widget_query"]
     /// Frozen, because `apply` depends on it at feature level 5.
     private static let laterDefaults: [Text] = ["stopped_message_generation", "subscription"]
     /// Frozen, because `apply` depends on it at feature level 4.
@@ -51,8 +54,17 @@ public struct AllowedUpdates: Hashable, Sendable {
     /// The kinds that the program gets, with the default spelled out.
     public var kinds: [Text] { names.isEmpty ? Self.defaultKinds : names }
 
-    /// `kinds` as the nodes of feature level 4 spell them out.
-    var legacyKinds: [Text] { names.isEmpty ? Self.legacyDefaults : names }
+    /// `kinds` as `apply` spells them out at a feature level.
+    func spelledOut(at level: FeatureLevel) -> [Text] {
+        if !names.isEmpty || level.has(.widgetUpdates) { return kinds }
+        return Self.legacyDefaults + (level.has(.moreDefaultUpdateKinds) ? Self.laterDefaults : [])
+    }
+
+    /// Whether this is what 0.6.0 stored for a request of `ProgramUpdate.handoverKind` alone.
+    var isFormerDefaultWithHandovers: Bool {
+        let former: [Text] = Self.legacyDefaults + Self.laterDefaults
+        return names == (former + [ProgramUpdate.handoverKind]).sorted()
+    }
 }
 
 extension AllowedUpdates: Coded {

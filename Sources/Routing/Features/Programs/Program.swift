@@ -132,6 +132,21 @@ extension RoutingState {
         wakeLanes(of: id)
     }
 
+    /// Subscribes the programs that are on the default list to the kinds that it has gained.
+    mutating func extendDefaultUpdateKinds() {
+        for id in projects.map(\.id) {
+            let allowed = program(of: id).allowedUpdates
+            if allowed.isFormerDefaultWithHandovers {
+                changeProgram(of: id) {
+                    $0.allowedUpdates = AllowedUpdates([ProgramUpdate.handoverKind])
+                }
+            } else if !allowed.names.isEmpty {
+                continue
+            }
+            if let slot = programSlot(id) { syncUpdateKinds(slot) }
+        }
+    }
+
     /// Has the leader tell Telegram which kinds of updates to send.
     mutating func syncUpdateKinds(_ slot: Int) {
         let project = rooms[slot].project

@@ -1,3 +1,5 @@
+import Wire
+
 /// The updates that a bot program has not confirmed yet, in the order of their IDs.
 public struct ProgramBacklog: Equatable, Sendable {
     /// The bounds of one project's backlog.
@@ -23,6 +25,7 @@ public struct ProgramBacklog: Equatable, Sendable {
     private var byLane: [Int64: OrderedSet<Int64>] = [:]
     private var byQueue: [Int64: OrderedSet<Int64>] = [:]
     private var byShortLifetime: [Int64: OrderedSet<Int64>] = [:]
+    private var fleetingIDs = OrderedSet<Int64>()
     /// The size of the updates' JSON.
     public private(set) var bytes = 0
 
@@ -74,14 +77,16 @@ public struct ProgramBacklog: Equatable, Sendable {
     }
 
     /// An update that has outlived its short lifetime at a time, if there is one.
-    func outdated(at time: LogTime) -> QueuedUpdate? {
+    func outdated(at time: LogTime, level: FeatureLevel) -> QueuedUpdate? {
         for lifetime in ProgramUpdate.shortLifetimes {
             guard let oldest = byShortLifetime[lifetime]?.first.flatMap({ updates[$0] }) else {
                 continue
             }
             if oldest.at.adding(milliseconds: lifetime) <= time { return oldest }
         }
-        return nil
+        guard level.has(.widgetUpdates), let oldest = fleetingIDs.first.flatMap({ updates[$0] })
+        else { return nil }
+        return oldest.at.adding(milliseconds: ProgramUpdate.fleetingLifetime) <= time ? oldest : nil
     }
 
     /// The update to drop while a bound is exceeded: the oldest, but payments last.
@@ -106,6 +111,7 @@ public struct ProgramBacklog: Equatable, Sendable {
         if let lifetime = update.shortLifetime {
             byShortLifetime[lifetime, default: OrderedSet()].insert(id)
         }
+        if update.isFleeting { fleetingIDs.insert(id) }
         bytes += update.fields.count
     }
 
@@ -116,6 +122,7 @@ public struct ProgramBacklog: Equatable, Sendable {
         expendable.remove(id)
         failingIDs.remove(id)
         lapsedIDs.remove(id)
+        fleetingIDs.remove(id)
         byLane.remove(id, under: update.lane)
         byQueue.remove(id, under: update.queue)
         if let lifetime = update.shortLifetime { byShortLifetime.remove(id, under: lifetime) }

@@ -162,10 +162,6 @@ extension RoutingState {
         changeProgram(of: project) { [now] in
             ($0.lastSeenAt, $0.allowedUpdates) = (now.time, allowed)
         }
-        if level.has(.moreDefaultUpdateKinds) {
-            if allowed.kinds != before.kinds { syncUpdateKinds(slot) }
-        } else if allowed.legacyKinds != before.legacyKinds {
-            syncUpdateKinds(slot)
-        }
+        if allowed.spelledOut(at: level) != before.spelledOut(at: level) { syncUpdateKinds(slot) }
     }
 }

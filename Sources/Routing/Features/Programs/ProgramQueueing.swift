@@ -89,7 +89,7 @@ extension RoutingState {
         guard let backlog = features.programs.all[project]?.backlog else { return false }
         return isTooOld(backlog.first, in: project, at: time)
             || isTooOld(backlog.firstLapsed, in: project, at: time)
-            || (level.has(.queryExpiry) && backlog.outdated(at: time) != nil)
+            || (level.has(.queryExpiry) && backlog.outdated(at: time, level: level) != nil)
     }
 
     /// Whether an update has outlived the backlog's limit or session retention.
@@ -124,7 +124,9 @@ extension RoutingState {
     /// have kept them either, so they do not count as dropped.
     private mutating func expireQueries(of project: ProjectID) -> Int64 {
         var count: Int64 = 0
-        while var queued = features.programs.all[project]?.backlog.outdated(at: now.time) {
+        while var queued = features.programs.all[project]?.backlog
+            .outdated(at: now.time, level: level)
+        {
             count += 1
             draft.applied.events.append(.programChanged(project, lane: queued.update.queue))
             if queued.awaitsAnswer, features.programs.all[project]?.backlog.hasRoomForLapsed == true

@@ -37,6 +37,16 @@ extension ProgramUpdate {
         default: nil
         }
     }
+
+    /// The lifetime of an update that `isFleeting`, in milliseconds. It applies from level 8 on.
+    static let fleetingLifetime: Int64 = 150_000
+
+    /// Whether it is short-lived at Telegram, but has no `shortLifetime`, whose kinds are frozen.
+    var isFleeting: Bool { Self.fleetingKinds.contains(kind) }
+
+    private static let fleetingKinds: [Text] = [
+        "widget_query", "shared_widget_query", "stopped_message_generation",
+    ]
 }
 
 extension InboundMessage {

@@ -148,7 +148,8 @@ extension InboundMessage {
 
     private static let textKind: Text = "text"
     private static let unmoderatedKinds: [Text] = [
-        "successful_payment", "refunded_payment", HistoryItem.Edited.reactionKind,
+        "successful_payment", "refunded_payment", "ton_wallet_transfer",
+        HistoryItem.Edited.reactionKind,
     ]
 }
 
