@@ -84,6 +84,20 @@ import Wire
         #expect(try result.get().text == "<x> &lt; \"")
     }
 
+    @Test(
+        arguments: [
+            ("Ausw&auml;rtiges &Auml;mt", "Auswärtiges Ämt"), ("&#228;&#xE4;&#Xe4;", "äää"),
+            ("&euro;&hellip;&rsquo;&apos;", "€…’'"), ("&ccaron;aj &scedil;u", "čaj şu"),
+            ("a&#x1F600;&fjlig;", "a😀fj"), ("&amp;auml; &#38;lt;", "&auml; &lt;"),
+            ("R&D; a & b &auml &; &", "R&D; a & b &auml &; &"),
+            ("&#xD800; &#0; &#99999999999; &#;", "&#xD800; &#0; &#99999999999; &#;"),
+        ] as [(String, String)])
+    func deepLEntitiesAreDecodedOnce(output: String, text: String) throws {
+        let translation: JSONValue = ["text": .text(Text(output))]
+        let result = read(.deepL, ["translations": .array([translation])])
+        #expect(try result.get().text == Text(text))
+    }
+
     @Test func deepLRequestsStayWithinItsLimits() throws {
         let deepL = try make(.deepL)
         #expect(deepL.batchSize(of: Array(repeating: MaskedText("a"), count: 60)) == 50)

@@ -75,13 +75,13 @@ struct DeepL: ServiceProtocol {
         return .text(Text(xml))
     }
 
+    /// The output can have HTML's entities too, although it is XML.
     private static func plainText(fromXML xml: String) -> String {
-        let markup = [("", "<x>"), ("", "</x>"), ("\"", "&quot;"), ("'", "&apos;")]
-        return (markup + entities.reversed()).reduce(xml) {
-            $0.replacingOccurrences(of: $1.1, with: $1.0, options: .literal)
-        }
+        let text = xml.replacingOccurrences(of: "<x>", with: "", options: .literal)
+            .replacingOccurrences(of: "</x>", with: "", options: .literal)
+        return CharacterReferences.decode(text)
     }
 
-    /// The ampersand is escaped first and unescaped last.
+    /// The ampersand is escaped first.
     private static let entities = [("&", "&amp;"), ("<", "&lt;"), (">", "&gt;")]
 }

@@ -135,8 +135,10 @@ struct TranslationCall {
             .replacing("&gt;", with: ">").replacing("&amp;", with: "&")
     }
 
+    /// Like DeepL, it writes some letters as entities that the request did not have.
     private static func xml(_ text: String) -> String {
         text.replacing("&", with: "&amp;").replacing("<", with: "&lt;").replacing(">", with: "&gt;")
+            .replacing("ö", with: "&ouml;").replacing("ü", with: "&#252;")
             .replacing(/\[\d+\]/) { "<x>\($0.output)</x>" }
     }
 }
