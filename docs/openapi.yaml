@@ -12648,8 +12648,9 @@ components:
               code:
                 description: The kind of finding. Later releases may add codes; show `text` for an unknown one.
                 type: string
-                enum: [clocksAgree, logTimeAhead, logTimeBehind, clockAhead, clockBehind, more, bot, noToken, botLoggedOut,
-                  tokenRefused, otherBot, botFrozen, telegramUnavailable, webhook, noWebhook, foreignWebhook, otherAddress,
+                enum: [clocksAgree, logTimeAhead, logTimeBehind, clockAhead, clockBehind, more, bot, noToken,
+                  tokenRefused, botLoggedOut, otherBot, botFrozen,
+                  telegramUnavailable, webhook, noWebhook, foreignWebhook, otherAddress,
                   updatesPending, webhookError, webhookNotChecked, polling, webhookBlocksPolling, pollingFails,
                   syncFails, missingUpdates, noLinks, linksWork, linkDisabled, linkExpired, linkToOtherBot,
                   linkToUnreadyProject, linkWithoutPool, staffed, staffedWithPools, noMembers, emptyPool, inScope,

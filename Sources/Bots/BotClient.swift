@@ -168,7 +168,7 @@ final class BotClient {
         }
     }
 
-    /// The response to a call, unless something else than the Bot API wrote it. A gateway may have
+    /// The response to a call, unless something other than the Bot API wrote it. A gateway may have
     /// passed the call on first, so the outcome is then unknown.
     private static func accepted(
         _ response: HTTPResponse, isUpload: Bool

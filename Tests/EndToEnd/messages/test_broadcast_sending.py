@@ -84,6 +84,7 @@ def test_a_gateways_refusal_makes_no_customer_unreachable(desk):
     mailing = Mailing(desk, 20)
     desk.standin.gateway_page(desk.bot, 403)
     mailing.do("start")
+    hurry_until(desk, "the first call", mailing.calls)
     desk.cluster.advance(8)
     request(desk.standin.url, "DELETE", f"/standin/bots/{desk.bot}/faults")
     hurry_until(desk, "the broadcast ends", lambda: sum(

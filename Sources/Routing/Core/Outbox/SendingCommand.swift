@@ -58,7 +58,7 @@ extension SendingCommand: CommandFamily {
         case .dropFormatting: CommandTraits(.sixth, isIdempotent: true)
         case .reportProblems(_, let problems):
             CommandTraits(
-                problems.contains { $0.cause == .loggedOut } ? .eighth : .seventh,
+                problems.map(\.cause).contains(.loggedOut) ? .eighth : .seventh,
                 isIdempotent: true)
         }
     }

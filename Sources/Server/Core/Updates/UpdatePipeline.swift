@@ -6,6 +6,7 @@ import Replica
 import Routing
 import Telegram
 import Transport
+import Wire
 
 /// Takes each of Telegram's updates through the same stages, whatever its source and its kind of
 /// chat. The stages stand in their order, and each calls the next or `respond`. Loop's thread only.
