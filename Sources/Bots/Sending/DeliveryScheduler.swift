@@ -303,7 +303,9 @@ final class DeliveryScheduler {
         let mayUpload = pace.uploads(of: project) < FileSender.Limits.callsPerBot
         var pause = Limits.recheck
         let run = agentRuns[project, default: 0]
-        let isAutomaticTurn = run >= Limits.agentRun
+        let isLimited = pace.limitEnd(of: project, now: now) != nil
+        // A limited bot has few trials, and a reply must not wait for a second one.
+        let isAutomaticTurn = run >= Limits.agentRun && !isLimited
         for lane in isAutomaticTurn ? [OutboxLane.automatic, .agent] : [.agent, .automatic] {
             if lane == .automatic, !hasBudget(project, for: lane) { continue }
             if lane == .automatic, !isAutomaticTurn,
@@ -313,7 +315,7 @@ final class DeliveryScheduler {
                 continue
             }
             var found: OutboxMessage?
-            var left = pace.limitEnd(of: project, now: now) == nil ? 1 : Limits.trialCandidates
+            var left = isLimited ? Limits.trialCandidates : 1
             _ = first(of: project, in: lane, at: time) { message in
                 if underWay.contains(message.id) { return false }
                 if let file = message.file, !(turns.mayBegin(file) && mayUpload) { return false }

@@ -3,16 +3,20 @@ import Routing
 /// Finds out whether Telegram's rate limit concerns single chats or the whole bot, which a 429 does
 /// not say. All times are the loop's, in nanoseconds.
 ///
-/// After two chats were refused in a row, one message to another chat goes alone. If that is
-/// refused too, the bot is held. Those three chats may still be the only limited ones, so further
-/// chats are tried with growing pauses. A message that Telegram accepts ends the suspicion.
+/// Only a message to another chat can show that, so after two chats were refused in a row, each
+/// further message is a trial. The first trials follow each other quickly, to get past a number of
+/// limited chats, and later ones slowly, to spare a limited bot. A refused chat waits for the end
+/// of its limit, so it is tried only once. A message that Telegram accepts ends the suspicion.
 struct FloodWait {
     enum Limits {
-        /// How long a message that goes alone holds up the others if its response shows nothing.
-        static let trial: Int64 = 2_000_000_000
-        /// The pause after the first refused trial. Each further one adds as much.
-        static let pauseStep: Int64 = 2_000_000_000
-        static let longestPause: Int64 = 30_000_000_000
+        /// The trials that need not wait for `pause`. Each unused pause restores one.
+        static let quickTrials: Int64 = 30
+        /// The time between two of those.
+        static let gap: Int64 = 125_000_000
+        /// How much lost time they make up for, so that a busy loop does not slow them down.
+        static let catchUp: Int64 = 1_000_000_000
+        /// The time between two later trials, and so the longest wait of a new reply.
+        static let pause: Int64 = 3_000_000_000
     }
 
     private var lastRefused: Chat?
@@ -20,31 +24,35 @@ struct FloodWait {
     private var end = Int64.min
     /// When the next trial may begin; nil while the bot is not suspected.
     private var nextTrial: Int64?
-    private var trial: Chat?
-    private var refusedTrials: Int64 = 0
+    /// When the next trial would begin if all had kept `Limits.pause`; nil before the first.
+    private var evenAt: Int64?
+    /// Whether a refusal has followed a trial.
+    private var isLimited = false
 
     init() {}
 
     /// Continues a limit that an earlier leader has found, beginning with a trial.
-    init(limitedUntil end: Int64) { (self.end, nextTrial, refusedTrials) = (end, .min, 1) }
+    init(limitedUntil end: Int64) { (self.end, nextTrial, isLimited) = (end, .min, true) }
 
     /// No message may be chosen before this moment.
     var opensAt: Int64 { min(nextTrial ?? .min, end) }
 
     /// When the limit of the whole bot ends; nil if there is no evidence of one.
-    func limitEnd(now: Int64) -> Int64? { refusedTrials > 0 && now < end ? end : nil }
+    func limitEnd(now: Int64) -> Int64? { isLimited && now < end ? end : nil }
 
-    mutating func chose(_ chat: Chat, now: Int64) {
-        guard nextTrial != nil, now < end else { return }
-        (trial, nextTrial) = (chat, now + Limits.trial)
+    mutating func chose(now: Int64) {
+        guard let due = nextTrial, now < end else { return }
+        let even = max(evenAt ?? now, now) + Limits.pause
+        evenAt = even
+        let quick = max(due, now - Limits.catchUp) + Limits.gap
+        nextTrial = max(quick, even - (Limits.quickTrials - 1) * Limits.pause)
     }
 
     mutating func refused(_ chat: Chat, until: Int64, now: Int64) {
         if now >= end {
             self = FloodWait()
-        } else if chat == trial {
-            (trial, refusedTrials) = (nil, refusedTrials + 1)
-            nextTrial = now + min(Limits.pauseStep * refusedTrials, Limits.longestPause)
+        } else if evenAt != nil {
+            isLimited = true
         } else if chat != lastRefused, nextTrial == nil {
             nextTrial = now
         }

@@ -134,7 +134,7 @@ struct SendingPace {
         guard answer == .go else { return answer }
         let bot = bots[chat.project] ?? Bot()
         bots[chat.project, default: Bot()].evenAt = max(bot.evenAt, now) + bot.interval
-        bots[chat.project]!.floodWait.chose(chat, now: now)
+        bots[chat.project]!.floodWait.chose(now: now)
         if isUpload { beganUpload(chat) } else { bots[chat.project]!.chosen += 1 }
         return .go
     }

@@ -181,7 +181,7 @@ def test_a_bot_program_gets_the_slow_429_unchanged(new_shop):
     assert (response.status, response.json()["parameters"]) == (429, {"retry_after": 8})
 
 
-@pytest.mark.parametrize(("count", "within"), [(2, 2), (3, 4), (4, 8), (8, 16)])
+@pytest.mark.parametrize(("count", "within"), [(2, 2), (3, 4), (4, 5), (8, 5), (20, 5)])
 def test_limited_chats_hold_up_no_others_and_say_until_when(new_shop, count, within):
     shop = new_shop(count + 2)
     limited, others = shop.users[:count], shop.users[count:]
@@ -207,6 +207,27 @@ def test_a_new_reply_passes_the_backlog_of_many_limited_chats(new_shop):
     shop.wait_states([healthy], "sent", 10)
 
 
+def test_a_reply_in_the_middle_of_twenty_limited_chats_goes_at_once(new_shop) -> None:
+    shop = new_shop(21)
+    healthy = shop.users[10]
+    shop.standin.flood_wait(shop.bot, HOUR, [user for user in shop.users if user != healthy])
+    shop.reply(*shop.users[:10], *shop.users[11:13], healthy, *shop.users[13:])
+    shop.wait_states([healthy], "sent", 5)
+    shop.wait_holds(*shop.users[:10], *shop.users[11:])
+    assert len(shop.calls()) <= 21
+
+
+def test_a_limited_bot_gets_few_calls(new_shop) -> None:
+    shop = new_shop(90)
+    shop.standin.flood_wait(shop.bot, HOUR)
+    started = log_time(shop)
+    shop.reply(*shop.users)
+    shop.cluster.advance(30)
+    calls = len(shop.calls())
+    # Those that were refused together, the quick trials, and one every three seconds.
+    assert calls <= 10 + 30 + (log_time(shop) - started).total_seconds() / 3
+
+
 def test_a_limited_bot_is_held_also_by_the_next_leader(new_shop):
     shop = new_shop(20, nodes=3)
     shop.standin.flood_wait(shop.bot, 100)
@@ -214,10 +235,12 @@ def test_a_limited_bot_is_held_also_by_the_next_leader(new_shop):
         shop.reply(user)
         wait_until("the refusal", lambda each=user: shop.replies(each)[0].get("hold"))
     shop.reply(*shop.users[3:])
+    shop.cluster.advance_until("each chat is tried", lambda: len(shop.calls()) == 20, 5)
     assert all(80 < shop.seconds_left(each) <= 102 for each in shop.wait_holds(*shop.users))
+    shop.wait_states(shop.users, "queued")
     lose_leader(shop.cluster)
     shop.cluster.advance(40)
-    assert len(shop.calls()) <= 12
+    assert len(shop.calls()) == 20
     assert {each["reason"] for each in shop.wait_holds(*shop.users)} == {"rateLimit"}
     shop.wait_states(shop.users, "sent", 70)
     assert shop.copies(*shop.users) == [1] * 20

@@ -194,7 +194,7 @@ import Testing
     @Test func `After two limited chats a third goes alone, and its success frees the bot`() {
         var pace = Self.suspected()
         #expect(pace.choose(Self.chat(3), now: 0) == .go)
-        #expect(pace.choose(Self.chat(4), now: 0) == .wait(FloodWait.Limits.trial))
+        #expect(pace.choose(Self.chat(4), now: 0) == .wait(FloodWait.Limits.gap))
         #expect(pace.choose(Self.chat(4, of: 2), now: 0) == .go)
         pace.accepted(by: Self.chat(3).project)
         #expect(pace.choose(Self.chat(4), now: 0) == .go)
@@ -203,29 +203,46 @@ import Testing
         #expect(pace.limitEnd(of: Self.chat(1).project, now: 0) == nil)
     }
 
-    @Test func `A limited bot tries further chats with growing pauses`() {
+    /// Tries a further chat as soon as that is allowed, and has it refused until `hour`.
+    private static func refuseTrial(_ user: Int64, _ pace: inout SendingPace, _ now: inout Int64) {
+        if case .wait(let pause) = pace.admits(chat(user).project, now: now) { now += pause }
+        #expect(pace.choose(chat(user), now: now) == .go)
+        pace.called(chat(user), now: now)
+        pace.refused(chat(user), pause: hour - now, now: now)
+    }
+
+    @Test func `Thirty further chats are tried within four seconds, and later ones slowly`() {
         var (pace, now) = (Self.suspected(), Int64(0))
-        let pauses: [Int64] = Array(stride(from: 2, through: 30, by: 2)) + [30]
-        for (user, seconds) in zip(Int64(3)..., pauses) {
-            #expect(pace.choose(Self.chat(user), now: now) == .go)
-            pace.called(Self.chat(user), now: now)
-            pace.refused(Self.chat(user), pause: Self.hour - now, now: now)
-            #expect(pace.limitEnd(of: Self.chat(1).project, now: now) == Self.hour)
-            #expect(pace.choose(Self.chat(99), now: now) == .wait(seconds * Self.second))
-            now += seconds * Self.second
+        for user in Int64(3)...32 { Self.refuseTrial(user, &pace, &now) }
+        #expect(now < 4 * Self.second)
+        #expect(pace.limitEnd(of: Self.chat(1).project, now: now) == Self.hour)
+        for user in Int64(33)...34 { Self.refuseTrial(user, &pace, &now) }
+        for user in Int64(35)...100 {
+            let before = now
+            Self.refuseTrial(user, &pace, &now)
+            #expect(now - before == 3 * Self.second)
         }
         #expect(pace.limitEnd(of: Self.chat(1).project, now: Self.hour) == nil)
         #expect(pace.choose(Self.chat(1), now: Self.hour) == .go)
         #expect(pace.choose(Self.chat(2), now: Self.hour) == .go)
     }
 
+    @Test func `A quiet time restores the quick trials`() {
+        var (pace, now) = (Self.suspected(), Int64(0))
+        for user in Int64(3)...40 { Self.refuseTrial(user, &pace, &now) }
+        now += 100 * Self.second
+        let start = now
+        for user in Int64(41)...70 { Self.refuseTrial(user, &pace, &now) }
+        #expect(now - start < 4 * Self.second)
+    }
+
     @Test func `A bot is held no longer than the latest refusal`() {
-        var pace = Self.suspected()
-        #expect(pace.choose(Self.chat(3), now: 0) == .go)
-        pace.refused(Self.chat(3), pause: Self.second, now: 0)
-        #expect(pace.choose(Self.chat(4), now: 0) == .wait(Self.second))
-        #expect(pace.choose(Self.chat(4), now: Self.second) == .go)
-        #expect(pace.choose(Self.chat(5), now: Self.second) == .go)
+        var (pace, now) = (Self.suspected(), Int64(0))
+        for user in Int64(3)...40 { Self.refuseTrial(user, &pace, &now) }
+        pace.refused(Self.chat(40), pause: Self.second, now: now)
+        #expect(pace.choose(Self.chat(41), now: now) == .wait(Self.second))
+        #expect(pace.choose(Self.chat(41), now: now + Self.second) == .go)
+        #expect(pace.choose(Self.chat(42), now: now + Self.second) == .go)
     }
 
     @Test func `Calls that were refused together are no trial`() {
