@@ -46,9 +46,9 @@ def replies_go_into_a_stall(evidence: Evidence) -> None:
     evidence.operations.append(observed("telegram-stall", stalled={"1": [0, 20_000]}))
 
 
-def two_chats_silence_the_bot(evidence: Evidence) -> None:
+def limited_chats_silence_the_bot(evidence: Evidence) -> None:
     evidence.operations.append(observed(
-        "telegram-chat-limit", chats=[1, 2], since=0, until=10**9, last_delivery=0))
+        "telegram-chat-limit", chats=[1, 2], since=0, until=10**9, arrivals={}))
 
 
 def webhook_stays_out_of_reach(evidence: Evidence) -> None:

@@ -6,10 +6,10 @@ from dataclasses import replace
 import pytest
 from little_cluster import a_day
 from little_faults import (
+    limited_chats_silence_the_bot,
     ready_node_refuses,
     replies_go_into_a_stall,
     transfer_interrupts_a_call,
-    two_chats_silence_the_bot,
     webhook_stays_out_of_reach,
 )
 from little_menu import FALSIFIED as FALSIFIED_MENUS
@@ -294,7 +294,7 @@ FALSIFIED = {
     "planned_changes_deliver": [transfer_interrupts_a_call],
     "ready_nodes_serve": [ready_node_refuses],
     "replies_stay_queued": [replies_go_into_a_stall],
-    "other_chats_go_on": [two_chats_silence_the_bot],
+    "other_chats_go_on": [limited_chats_silence_the_bot],
     "webhook_moves_once": [webhook_stays_out_of_reach],
     "timers_wait": [notice_counts_as_an_answer],
     "nobody_waits_too_long": [customer_stays_with_an_absent_agent],

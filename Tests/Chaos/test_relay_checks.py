@@ -16,27 +16,35 @@ def test_only_the_first_messages_may_go_into_a_stall():
     assert not list(relay.sent_into_stall(fault(elections=1, stalled={"1": [0, 9000]})))
 
 
-def test_two_limited_chats_must_not_silence_the_others():
-    def problems(sent, session, at):
-        limit = relay.ChatLimit("bot", until=16_000)
-        assert [limit.refuses("bot", chat, now) for chat, now in sent][:3] == [True, True, False]
-        reply = Operation(2, "reply", {"session": session}, at, end=at + 10, result="ok")
-        return list(relay.held_for_other_chats(
-            fault(**limit.report()), [reply], {"limited": 1, "free": 3}))
-
-    silenced = [(1, 100), (2, 200), (3, 210)]
-    assert len(problems(silenced, "free", 3000)) == 1
-    assert not problems([*silenced, (3, 3100)], "free", 3000)
-    assert not problems(silenced, "limited", 3000)
-    assert not problems(silenced, "of another bot", 3000)
-    assert not problems(silenced, "free", 15_000)
+def held(*replies: tuple[str, float, float | None], begin: float = 0) -> list[str]:
+    """The problems of a limit until 30 s. Each reply has its session, time and arrival."""
+    limit, chats = relay.ChatLimit("bot", until=30_000), {"limited": 0, "free": 100, "other": 101}
+    assert all(limit.refuses("bot", chat, "", begin) for chat in range(relay.LIMITED_CHATS))
+    operations = []
+    for number, (session, at, arrival) in enumerate(replies):
+        what = {"session": session, "text": f"Answer {number}"}
+        operations.append(Operation(number, "reply", what, at, end=at + 10, result="ok"))
+        if arrival:
+            assert not limit.refuses("bot", chats[session], what["text"], arrival)
+    return list(relay.held_for_other_chats(fault(**limit.report()), operations, chats))
 
 
-def test_a_reply_from_before_a_limit_did_not_wait_for_it():
-    [limit] = fault(**relay.ChatLimit("bot", until=60_000).report())
-    limit.begin = 44_000
-    reply = Operation(2, "reply", {"session": "free"}, 3000, end=3010, result="ok")
-    assert not list(relay.held_for_other_chats([limit], [reply], {"free": 3}))
+def test_limited_chats_must_not_hold_up_a_reply_to_another() -> None:
+    assert not held(("free", 3000, 7000))
+    assert held(("free", 3000, None))
+    assert held(("free", 3000, 9000))
+    assert held(("free", 3000, None), ("other", 20_000, 20_100)), "a later reply is no excuse"
+
+
+def test_a_reply_may_wait_for_its_own_chat() -> None:
+    assert not held(("limited", 3000, None))
+    assert not held(*(("free", 3000 + each, 3100 + 1000 * each) for each in range(8)))
+
+
+def test_only_the_bots_replies_during_a_limit_count() -> None:
+    assert not held(("of another bot", 3000, None))
+    assert not held(("free", 26_000, None))
+    assert not held(("free", 3000, None), begin=4000)
 
 
 def test_a_webhook_must_move_exactly_once():

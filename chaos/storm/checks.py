@@ -399,7 +399,7 @@ def replies_stay_queued(evidence: Evidence) -> Iterator[str]:
 
 
 def other_chats_go_on(evidence: Evidence) -> Iterator[str]:
-    """While two chats are limited, the bot's other customers get their replies."""
+    """While some chats are limited, each reply to another customer goes within five seconds."""
     yield from relay.held_for_other_chats(
         evidence.of("telegram-chat-limit"), evidence.of("reply"),
         {session["id"]: int(session["user"]) for session in evidence.sessions

@@ -24,7 +24,7 @@ SHORT, MIDDLE, LONG = (0.4, 2.0), (1.5, 4.0), (3.0, 6.0)
 # Longer than a node may take to notice a fault and become unready.
 UNTIL_UNREADY = (13.0, 14.0)
 # How long two chats are limited.
-LIMIT_SECONDS = 16.0
+LIMIT_SECONDS = 30.0
 # A leader moves a webhook after 30 s of errors, for which it looks every 10 s.
 UNTIL_MOVED = (55.0, 60.0)
 # Seconds of calm between a fault's end and the next one's begin.
@@ -191,12 +191,12 @@ def telegram_stall(storm: Any, chance: random.Random) -> Begun | None:
 
 
 def telegram_chat_limit(storm: Any, chance: random.Random) -> Begun | None:
-    """Two chats of the round robin's bot get a flood wait, with nothing else wrong."""
+    """Some chats of the round robin's bot get a flood wait, with nothing else wrong."""
     if storm.calm_leader() is None:
         return None
     limit = storm.bot_api.chat_limit = relay.ChatLimit(
         TOKEN.partition(":")[0], storm.history.now() + LIMIT_SECONDS * 1000)
-    return _observed(storm, "telegram-chat-limit", "Telegram limits two chats", limit.report)
+    return _observed(storm, "telegram-chat-limit", "Telegram limits some chats", limit.report)
 
 
 def telegram_unreachable(storm: Any, chance: random.Random) -> Begun | None:

@@ -16,11 +16,13 @@ Json = dict[str, Any]
 
 # The server answers these without the data centre.
 LOCAL_METHODS = {"getme", "getupdates", "setwebhook", "deletewebhook", "getwebhookinfo"}
-LIMITED_CHATS = 2
+LIMITED_CHATS = 20
 # A leader suspects an outage when a call has had no response for 2 s. The rest is a margin.
 NOTICE_MS = 6000
 # Within this time, a reply to a chat without a limit must reach Telegram.
-DELIVERY_MS = 6000
+DELIVERY_MS = 5000
+# Telegram's pause between two messages to one chat, with a margin.
+CHAT_PAUSE_MS = 1300
 
 
 @dataclasses.dataclass
@@ -38,27 +40,31 @@ class DataCentreLoss:
 
 @dataclasses.dataclass
 class ChatLimit:
-    """The next two chats to which one bot writes are limited until a time."""
+    """The next chats to which one bot writes are limited until a time."""
 
     bot: str
     until: float
-    # When each of these chats was first refused.
-    refused: dict[int, float] = dataclasses.field(default_factory=dict)
-    last_delivery: float = 0
+    chats: set[int] = dataclasses.field(default_factory=set)
+    # When the first was refused. Until then, the bot may still be recovering from another fault.
+    since: float | None = None
+    # When each text to another chat arrived.
+    arrivals: dict[str, float] = dataclasses.field(default_factory=dict)
 
-    def refuses(self, bot: str, chat: int, now: float) -> bool:
+    def refuses(self, bot: str, chat: int, text: str, now: float) -> bool:
         """Whether this message is refused. If it is not, it counts as delivered."""
         if bot != self.bot or now >= self.until:
             return False
-        if len(self.refused) < LIMITED_CHATS:
-            self.refused.setdefault(chat, now)
-        if chat not in self.refused:
-            self.last_delivery = now
-        return chat in self.refused
+        if self.since is None:
+            self.since = now
+        if len(self.chats) < LIMITED_CHATS:
+            self.chats.add(chat)
+        if chat not in self.chats:
+            self.arrivals.setdefault(text, now)
+        return chat in self.chats
 
     def report(self) -> Json:
-        return {"chats": list(self.refused), "since": max(self.refused.values(), default=0),
-                "until": self.until, "last_delivery": self.last_delivery}
+        return {"chats": sorted(self.chats), "until": self.until, "arrivals": dict(self.arrivals),
+                "since": self.until if self.since is None else self.since}
 
 
 def _undisturbed(faults: list[Operation]) -> list[Operation]:
@@ -78,18 +84,25 @@ def sent_into_stall(losses: list[Operation]) -> Iterator[str]:
 def held_for_other_chats(
     limits: list[Operation], replies: list[Operation], customers: dict[str, int],
 ) -> Iterator[str]:
-    """Limits of two chats that silenced the bot. `customers` has the chat of each of the bot's
-    sessions."""
+    """Replies that waited for the limits of other chats. `customers` has the chat of each of the
+    bot's sessions."""
     for limit in _undisturbed(limits):
-        found = limit.answer
-        silent_since = max(limit.begin, found["since"], found["last_delivery"])
-        waiting = [
-            reply for reply in replies if reply.is_ok and reply.what["session"] in customers
-            and customers[reply.what["session"]] not in found["chats"]
-            and silent_since < reply.begin and reply.end + DELIVERY_MS < found["until"]]
-        if waiting:
-            yield (f"while only chats {found['chats']} were limited, {len(waiting)} replies to"
-                   f" others waited, and nothing was sent after {silent_since / 1000:.1f} s")
+        found, late = limit.answer, []
+        # When each chat could take its next message.
+        free: dict[int, float] = {}
+        for reply in sorted((each for each in replies if each.is_ok), key=lambda each: each.end):
+            chat = customers.get(reply.what["session"])
+            if chat is None or chat in found["chats"] or reply.begin < found["since"]:
+                continue
+            ready = max(reply.end, free.get(chat, 0))
+            arrival = found["arrivals"].get(reply.what["text"], found["until"])
+            free[chat] = max(free.get(chat, 0), arrival + CHAT_PAUSE_MS)
+            if arrival > ready + DELIVERY_MS:
+                late.append(reply)
+        if late:
+            yield (f"while {len(found['chats'])} chats were limited, {len(late)} replies to others"
+                   f" waited over {DELIVERY_MS / 1000:.0f} s, the first from"
+                   f" {late[0].end / 1000:.1f} s")
 
 
 def misplaced_webhooks(cuts: list[Operation]) -> Iterator[str]:

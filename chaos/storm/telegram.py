@@ -119,7 +119,7 @@ class BotAPI:
 
     async def _send(self, bot: str, message: Any, is_down: bool) -> tuple[HTTPStatus, Any]:
         now, limit = self.history.now(), self.chat_limit
-        if limit and limit.refuses(bot, int(message["chat_id"]), now):
+        if limit and limit.refuses(bot, int(message["chat_id"]), message["text"], now):
             return _too_many_requests(math.ceil((limit.until - now) / 1000))
         if self._slow_periods and self._random.random() < SLOW_SHARE:
             if self._random.random() < 0.5:
