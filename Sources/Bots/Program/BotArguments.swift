@@ -21,14 +21,17 @@ package struct BotArguments: Sendable {
     package private(set) var uploadNames: [Text] = []
     /// Whether a part of the body could not be read. The arguments before it are known.
     package private(set) var isMalformed = false
+    /// A hash that is the same for the same arguments and files, however they were encoded.
+    private(set) var digest: [UInt8] = []
 
     /// `query` is what follows the question mark of the URL.
     package init(query: [UInt8] = [], contentType: Text = "", body: [UInt8] = []) {
         read(form: query)
-        guard !body.isEmpty else { return }
-        let type = contentType.string.lowercased()
+        var parts: [Multipart.Part] = []
+        let type = body.isEmpty ? "" : contentType.string.lowercased()
         if type.contains("multipart/form-data") {
-            read(Multipart.parts(of: body, contentType: contentType.string))
+            parts = Multipart.parts(of: body, contentType: contentType.string)
+            read(parts)
         } else if body.count > Self.maxTextBytes {
             isMalformed = true
         } else if type.contains("application/x-www-form-urlencoded") {
@@ -36,6 +39,7 @@ package struct BotArguments: Sendable {
         } else if type.contains("application/json") {
             do { try read(json: body) } catch { isMalformed = true }
         }
+        digest = CallDigest.digest(of: values, files: parts.filter { $0.fileName != nil })
     }
 
     /// The value of an argument; nil if it is missing.

@@ -150,7 +150,7 @@ package final class ProgramCalls: Job {
         nanoseconds >= Limits.abandonAfter && call.hasClientGone()
     }
 
-    private static var dropped: HTTPResponse {
+    static var dropped: HTTPResponse {
         .botUnavailable("the call was not sent: the client closed its connection")
     }
 

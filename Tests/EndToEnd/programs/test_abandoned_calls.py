@@ -1,4 +1,5 @@
-"""A queued call whose client has gone is not sent, also behind the shipped load balancers."""
+"""A queued call whose client has gone is not sent, also behind the shipped load balancers. One
+that was already on its way is not sent again."""
 
 import http.client
 import json
@@ -34,6 +35,15 @@ class Mailing:
     def sent(self):
         return [message["text"] for message in self.standin.chat(self.desk.bot, self.user)][1:]
 
+    def send(self, text: str) -> int:
+        """Returns the ID of the message."""
+        response = request(self.url, "POST", self.path, HEADERS, self.body(text), tls=self.tls)
+        return int(response.json()["result"]["message_id"])
+
+    def fault(self, effect: str, **more: int) -> None:
+        self.standin.post(f"/standin/bots/{self.desk.bot}/faults", {
+            "method": "sendMessage", "effect": effect, **more})
+
     def abandon(self, calls, after):
         """Makes the calls, and closes their connections once Telegram has `after` of them."""
         host = urllib.parse.urlsplit(self.url).netloc
@@ -68,6 +78,33 @@ def test_calls_that_wait_for_the_rate_limit_are_dropped(new_cluster, standin):
     mailing = Mailing(cluster, standin, follower(cluster).url)
     mailing.abandon(200, after=30)
     assert mailing.finish() < 200
+
+
+@pytest.mark.parametrize("is_result_known", [False, True])
+def test_a_repetition_gets_the_abandoned_calls_result_once(
+        new_cluster, standin, is_result_known: bool) -> None:
+    cluster = new_cluster(telegram=standin.url)
+    mailing = Mailing(cluster, standin, cluster[1].url)
+    mailing.fault("delay_answer", milliseconds=2000)
+    mailing.abandon(1, after=1)
+    if is_result_known:
+        assert mailing.finish() == 1
+    first = mailing.send("Mail 0")
+    assert mailing.sent().count("Mail 0") == 1
+    assert mailing.send("Mail 0") > first
+    assert mailing.sent().count("Mail 0") == 2
+    mailing.finish()
+
+
+def test_an_abandoned_calls_result_is_forgotten_after_a_minute(new_cluster, standin) -> None:
+    cluster = new_cluster(telegram=standin.url)
+    mailing = Mailing(cluster, standin, cluster[1].url)
+    mailing.fault("delay_answer", milliseconds=2000)
+    mailing.abandon(1, after=1)
+    mailing.finish()
+    cluster.advance(61)
+    mailing.send("Mail 0")
+    assert mailing.sent().count("Mail 0") == 2
 
 
 @pytest.mark.parametrize("kind", KINDS)

@@ -15,6 +15,7 @@ final class BotAPIHandler: ContextUser {
     let history: ProgramHistory
     var gate = ProgramGate()
     private let calls: ProgramCalls
+    private let abandoned: AbandonedCalls
     private let files: BotFiles
     /// Uploads, and the parts of downloads that a program has not read yet.
     private let memory = Quota("bytes", each: 192 << 20, total: 256 << 20)
@@ -24,6 +25,7 @@ final class BotAPIHandler: ContextUser {
 
     init(context: APIContext, calls: ProgramCalls, files: BotFiles) {
         (self.context, self.calls, self.files) = (context, calls, files)
+        abandoned = AbandonedCalls(loop: context.loop)
         polls = ProgramPolls(node: context.node, loop: context.loop)
         history = ProgramHistory(node: context.node, loop: context.loop, log: context.log)
     }
@@ -190,14 +192,29 @@ final class BotAPIHandler: ContextUser {
             }
             guard let own = UpdateMethod(rawValue: method.name) else {
                 polls.noteCall(of: bot.project)
-                return run(
-                    method, arguments, request, of: bot, client: exchange, respond: exchange.respond
-                )
+                return runOnce(method, arguments, of: bot, exchange)
             }
             guard !arguments.isMalformed else { return exchange.respond(.botMalformed) }
             let call = ProgramCall(project: bot.project, arguments: arguments, exchange: exchange)
             serve(own, call)
         }
+    }
+
+    /// A sending call that repeats an abandoned one gets that one's result.
+    private func runOnce(
+        _ method: ProgramMethod, _ arguments: BotArguments, of bot: ProgramBot, _ exchange: Exchange
+    ) {
+        let request = exchange.request
+        guard method.sends, !arguments.isMalformed else {
+            return run(
+                method, arguments, request, of: bot, client: exchange, respond: exchange.respond)
+        }
+        abandoned.run(
+            AbandonedCalls.Key(bot.project, method: method.name, arguments: arguments),
+            hasClientGone: { exchange.hasClientFinished },
+            send: { [self] respond in
+                run(method, arguments, request, of: bot, client: exchange, respond: respond)
+            }, respond: exchange.respond)
     }
 
     /// Completes with nil if the worker thread has too much to do.
