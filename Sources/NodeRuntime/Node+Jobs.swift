@@ -35,7 +35,7 @@ extension Node {
             host.makeSender(to: ConversionSender(node: self), of: self),
             host.makeSender(to: WebPushDestination(node: self), of: self),
             ProgramWatch(node: self),
-            BroadcastJob(node: self, audiences: audiences),
+            BroadcastJob(node: self, audiences: audiences, delivery: bots.delivery),
             ssoChecks,
         ] + bots.jobs
     }

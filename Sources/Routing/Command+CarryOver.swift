@@ -63,7 +63,7 @@ extension BroadcastCommand {
         case .queue, .queueWithExcerpts: .delivery()
         // Every restore holds the unfinished broadcasts.
         case .pause, .halt, .remove: .undone
-        case .save, .start, .resume, .trial, .begin, .finish: .undone
+        case .save, .start, .resume, .trial, .begin, .finish, .giveUp: .undone
         }
     }
 }

@@ -398,6 +398,11 @@ extension Behaviour {
     @inlinable public static var idleAgents: Self { Self(.eighth) }
     /// A bot that was logged out has a problem of its own, instead of that of a rejected token.
     @inlinable public static var loggedOutBots: Self { Self(.eighth) }
+    /// A broadcast gives up the recipients whom Telegram's rate limit holds back for long.
+    @inlinable public static var limitedRecipients: Self { Self(.eighth) }
+    /// Each event of an outgoing webhook has its own backoff, and only a customer's events are
+    /// ordered.
+    @inlinable public static var parallelEvents: Self { Self(.eighth) }
     /// A transfer out of a pool ends its restriction, and one into a pool ignores the scope.
     @inlinable public static var poolTransferRules: Self { Self(.eighth) }
     /// The raise turns on `reassignWhenAway` and the default handover command.

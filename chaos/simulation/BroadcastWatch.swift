@@ -51,6 +51,9 @@ struct BroadcastWatch {
                 try noteReceipt(of: call.broadcast, by: call.user, at: entry.index)
             }
         }
+        if case .giveUp(let id, let messages)? = command.of(BroadcastCommand.self) {
+            try noteGivenUp(messages, of: id, applied.events, at: entry.index)
+        }
         if case .queueWithExcerpts? = command.of(BroadcastCommand.self),
             outcome == .refused(.evicted)
         {
@@ -66,6 +69,17 @@ struct BroadcastWatch {
             counts.done += 1
         }
         try checkReports(at: entry.index)
+    }
+
+    /// A recipient who is given up counts as called, so that no call can follow.
+    private mutating func noteGivenUp(
+        _ ids: [OutboxID], of id: BroadcastID, _ events: [Event], at index: LogIndex
+    ) throws(Violation) {
+        for case .deliveryFailed(let message, _) in events where ids.contains(message.id) {
+            guard called[id, default: []].insert(message.chat).inserted else {
+                throw Violation("at \(index) broadcast \(id) gives up \(message.chat) after a call")
+            }
+        }
     }
 
     private mutating func noteCall(for id: OutboxID, at index: LogIndex) throws(Violation) {

@@ -18,7 +18,10 @@ extension Workload {
         switch cluster.chance.number(0...199) {
         case 0..<80: try submit(.broadcast(progress(of: broadcast, in: state, at: node)))
         // Only a leader's view can send.
-        case 80..<170: for _ in 0..<quorum { try send() }
+        case 80..<166: for _ in 0..<quorum { try send() }
+        case 166..<170:
+            let limited = state.pendingMessages(of: id).prefix(2).map(\.id)
+            try submit(.broadcast(.giveUp(id, limited)))
         case 170..<173: try unsubscribe(from: project, state)
         case 173..<177:
             try submit(actingOnCustomers(of: project, state))

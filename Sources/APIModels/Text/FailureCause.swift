@@ -18,6 +18,7 @@ enum FailureCause: String, CaseIterable {
     case mediaForbidden
     case privacy
     case paidMessages
+    case chatLimited
     case blockedByOwner
     case invalidRecipient
     case noWriteAccess
@@ -139,6 +140,12 @@ enum FailureCause: String, CaseIterable {
                 ["allow_payment_required"],
                 "This chat charges Telegram Stars for each message, which Roundhouse does "
                     + "not pay. Contact the customer another way, and ask them to waive the fee."
+            )
+        case .chatLimited:
+            (
+                ["telegram's rate limit for this chat"],
+                "Telegram limited the messages to this customer, so the broadcast went on "
+                    + "without them. Write to them yourself if they need it."
             )
         case .blockedByOwner:
             (

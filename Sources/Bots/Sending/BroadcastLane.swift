@@ -9,6 +9,8 @@ import Wire
 final class BroadcastLane {
     /// A 429 for up to this long may be due to the broadcast's own pace, and pauses it.
     private static let longestHoldSeconds: Int64 = 60
+    /// The calls for one message after which even a short 429 counts as lasting.
+    private static let mostAttempts: UInt32 = 5
 
     private unowned let node: any BotContext
     private var bots: [ProjectID: BroadcastPace] = [:]
@@ -36,8 +38,8 @@ final class BroadcastLane {
         switch answer {
         case .unavailable: break
         case .retryAfter(let seconds, _):
-            // A longer limit may concern only that chat, which `FloodWait` finds out.
-            guard Int64(seconds) <= Self.longestHoldSeconds else { break }
+            // A longer or repeated limit may concern only that chat, which `FloodWait` finds out.
+            guard Int64(seconds) <= Self.longestHoldSeconds, message.attempts <= 1 else { break }
             bots[project, default: BroadcastPace()].hold(
                 until: now + Int64(seconds) * 1_000_000_000)
         case .ok: if message.broadcast != nil { bots[project]?.succeeded() }
@@ -54,6 +56,25 @@ final class BroadcastLane {
             }
         }
         return false
+    }
+
+    /// A broadcast's queued messages whose chats have a lasting rate limit. It may have been found
+    /// by another message, or by an earlier leader.
+    func limited(of id: BroadcastID, by pace: SendingPace) -> [OutboxID] {
+        let (now, time) = (node.loop.now, node.logTime)
+        let horizon = time.adding(milliseconds: Self.longestHoldSeconds * 1_000)
+        func isLimited(_ chat: RoutingModel.Chat, in state: RoutingState) -> Bool {
+            let pause = pace.pause(of: chat, now: now)
+            if let pause, pause > Self.longestHoldSeconds * 1_000_000_000 { return true }
+            return state.outbox(of: chat).contains { message in
+                guard message.state == .queued, let due = message.notBefore else { return false }
+                return due > horizon || (pause != nil && message.attempts >= Self.mostAttempts)
+            }
+        }
+        return node.read { (state: RoutingState) -> [OutboxID] in
+            state.pendingMessages(of: id)
+                .filter { $0.state == .queued && isLimited($0.address, in: state) }.map(\.id)
+        }
     }
 
     private static func problem(_ failure: BotFailure, of message: OutboxMessage)

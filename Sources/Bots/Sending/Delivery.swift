@@ -70,11 +70,16 @@ package final class Delivery: Job {
     func suspectOutage(of project: ProjectID) { scheduler.outages.suspect(project) }
 
     /// When Telegram's rate limit for a whole bot ends; nil if it has none.
-    func rateLimitEnd(of project: ProjectID) -> LogTime? {
+    package func rateLimitEnd(of project: ProjectID) -> LogTime? {
         let now = node.loop.now
         return scheduler.pace.limitEnd(of: project, now: now).map {
             node.logTime.adding(milliseconds: ($0 - now) / 1_000_000)
         }
+    }
+
+    /// A broadcast's queued messages that a lasting rate limit holds back.
+    package func limitedMessages(of id: BroadcastID) -> [OutboxID] {
+        scheduler.broadcasts.limited(of: id, by: scheduler.pace)
     }
 
     /// What waits for a connection is not called for: the next leader does that. It would be taken

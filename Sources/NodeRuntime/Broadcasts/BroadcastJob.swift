@@ -1,4 +1,5 @@
 import Base
+import Bots
 import Jobs
 import Replica
 import Routing
@@ -10,8 +11,10 @@ import Transport
 final class BroadcastJob: Job {
     enum Limits {
         static let batch = Broadcast.Limits.batch
-        /// A batch is queued while fewer messages are pending, which is about two seconds of work.
+        /// A batch is queued while fewer messages can go, which is about two seconds of work.
         static let pending = 48
+        /// Messages to limited chats that can wait for the broadcast's end before they fail.
+        static let limited = 64
         /// The pause between two batches, in milliseconds. It bounds the reading and restoring of
         /// evicted sessions when most customers are skipped.
         static let step: Int64 = 100
@@ -37,13 +40,14 @@ final class BroadcastJob: Job {
 
     private unowned let node: any StoreContext
     private let audiences: Audiences
+    private let delivery: Delivery
     private var runs: [BroadcastID: Run] = [:]
     /// The scheduled and sending broadcasts; nil after a change.
     private var activeIDs: [BroadcastID]?
     private lazy var timer = node.loop.timer { [weak self] in self?.look() }
 
-    init(node: any StoreContext, audiences: Audiences) {
-        (self.node, self.audiences) = (node, audiences)
+    init(node: any StoreContext, audiences: Audiences, delivery: Delivery) {
+        (self.node, self.audiences, self.delivery) = (node, audiences, delivery)
     }
 
     var subscriptions: Set<EventKind> { [.broadcast] }
@@ -106,11 +110,22 @@ final class BroadcastJob: Job {
         let (id, next) = (broadcast.id, broadcast.progress.next)
         let pending = node.state.pendingCount(of: id)
         run.page.removeAll { $0 < next || node.repair.hasLostSession($0, of: broadcast.project) }
-        if run.page.isEmpty, run.isLastPage {
+        let limited = delivery.limitedMessages(of: id)
+        let isAtEnd = run.page.isEmpty && run.isLastPage
+        let isHeldUp = (isAtEnd && limited.count == pending) || limited.count > Limits.limited
+        // If the whole bot is limited, no other message could go instead, so nobody is given up.
+        if isHeldUp, !limited.isEmpty, node.state.level.has(.limitedRecipients),
+            delivery.rateLimitEnd(of: broadcast.project) == nil
+        {
+            return submit(.giveUp(id, limited), run)
+        }
+        if isAtEnd {
             if pending == 0 { submit(.finish(id), run) }
             return
         }
-        guard let filter = filter(of: broadcast, run), pending < Limits.pending else { return }
+        guard let filter = filter(of: broadcast, run), pending - limited.count < Limits.pending,
+            pending < Broadcast.Limits.pending
+        else { return }
         run.isBusy = true
         if !run.page.isEmpty, node.loop.now - run.readAt < Limits.pageAge {
             let users = Array(run.page.prefix(Limits.batch))

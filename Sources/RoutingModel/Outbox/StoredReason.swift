@@ -5,6 +5,8 @@ import Wire
 package enum StoredReason {
     /// Why a message fails without a call to Telegram.
     package static let noToken: Text = "the project has no bot token that this cluster can read"
+    /// Why a broadcast has ended without its message to a customer.
+    package static let chatLimited: Text = "Telegram's rate limit for this chat lasted too long"
 
     /// The text to show. Any other reason, such as Telegram's own, is shown as it is stored.
     package static func text(_ reason: Text) -> String {

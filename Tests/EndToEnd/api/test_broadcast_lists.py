@@ -53,7 +53,7 @@ def test_a_filter_whose_tag_is_removed_stops_the_broadcast(shop: Shop) -> None:
     user = shop.customer()
     paths = [shop.draft(segmentId=None, filter={"withoutTags": ["vip"]}) for _ in range(2)]
     shop.desk.standin.post(f"/standin/bots/{shop.desk.bot}/faults", {
-        "method": "sendMessage", "effect": "fail", "code": 429, "retry_after": 600})
+        "method": "sendMessage", "effect": "fail", "code": 429, "retry_after": 60})
     # The first broadcast cannot end, which keeps the scheduled one waiting.
     first = shop.draft()
     shop.admin.post(f"{first}/start")

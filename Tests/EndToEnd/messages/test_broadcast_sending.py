@@ -82,14 +82,16 @@ def desk(evicting):
 
 def test_a_gateways_refusal_makes_no_customer_unreachable(desk):
     mailing = Mailing(desk, 20)
-    desk.standin.gateway_page(desk.bot, 403)
+    # If another call met the gateway first, the broadcast would wait without trying.
+    desk.standin.gateway_page(desk.bot, 403, method="sendMessage", count=3)
     mailing.do("start")
     hurry_until(desk, "the first call", mailing.calls)
+    desk.standin.gateway_page(desk.bot, 403)
     desk.cluster.advance(8)
     request(desk.standin.url, "DELETE", f"/standin/bots/{desk.bot}/faults")
     hurry_until(desk, "the broadcast ends", lambda: sum(
         mailing.report().get(name, 0) for name in ("sent", "uncertain")) == 20)
-    assert mailing.report()["sent"] >= 10
+    assert 10 <= mailing.report()["sent"] < 20
     mailing.draft(text="Second sale")
     mailing.do("start")
     hurry_until(desk, "everybody gets the next one", lambda: mailing.report().get("sent") == 20)
@@ -162,12 +164,35 @@ def test_a_429_and_an_outage_lose_only_the_call_in_doubt(desk):
         "recipients": 5, "excluded": 1, "seconds": 1}
 
 
-def test_recipients_that_are_limited_for_an_hour_hold_up_no_others(desk):
+def test_recipients_that_are_limited_for_an_hour_hold_up_no_others_and_no_later_broadcast(desk):
     mailing = Mailing(desk, 20)
-    desk.standin.flood_wait(desk.bot, 3600, mailing.users[2::5])
+    desk.standin.flood_wait(desk.bot, 3600, mailing.users[4::5])
+    for sent in (1, 2):
+        mailing.do("start")
+        mailing.wait_state("done")
+        assert mailing.report() == {"sent": 16, "failed": 4}
+        assert mailing.copies() == {sent: 16, 0: 4}
+        mailing.draft()
+    assert len(mailing.calls()) == 20 + 16
+
+
+def test_a_recipient_whose_short_limit_never_ends_is_given_up(desk) -> None:
+    mailing = Mailing(desk, 1)
+    mailing.fault("sendMessage", code=429, retry_after=2, count=1000)
     mailing.do("start")
-    hurry_until(desk, "the others have it", lambda: mailing.report().get("sent") == 16, 20)
-    assert mailing.copies() == {1: 16, 0: 4}
+    hurry_until(desk, "it is given up", lambda: mailing.report() == {"failed": 1}, 30)
+    mailing.wait_state("done")
+
+
+def test_a_limit_of_the_whole_bot_loses_no_recipient(desk) -> None:
+    mailing = Mailing(desk, 6)
+    desk.standin.flood_wait(desk.bot, 90)
+    mailing.do("start")
+    hurry_until(desk, "each is refused", lambda: len(mailing.calls()) == 6, 10)
+    desk.cluster.advance(20)
+    assert mailing.report() == {}
+    hurry_until(desk, "the limit ends", lambda: mailing.report() == {"sent": 6}, 90)
+    mailing.wait_state("done")
 
 
 def test_no_session_is_restored_until_its_customer_answers_or_sends_stop(new_cluster):

@@ -255,7 +255,7 @@ enum Samples {
             .queueWithExcerpts(
                 id, from: TelegramID(1), [user],
                 [EvictedSession(SessionID(5), row: [1, 2], tags: nil)], readAt: 20),
-            .save(nil, in: ProjectID(8), by: nil, filtered),
+            .save(nil, in: ProjectID(8), by: nil, filtered), .giveUp(id, [OutboxID(160)]),
         ]
         return commands.map(Command.broadcast)
     }

@@ -43,6 +43,7 @@ import Wire
         .paidMessages: [
             "Bad Request: ALLOW_PAYMENT_REQUIRED", "Bad Request: ALLOW_PAYMENT_REQUIRED_25",
         ],
+        .chatLimited: [StoredReason.chatLimited],
         .blockedByOwner: ["Bad Request: YOU_BLOCKED_USER"],
         .invalidRecipient: [
             "Forbidden: the bot can't send messages to the bot",

@@ -29,6 +29,8 @@ public enum BroadcastCommand: Hashable, Sendable {
     case finish(BroadcastID)
     /// Pauses a broadcast that cannot be sent.
     case halt(BroadcastID, Broadcast.Problem)
+    /// Fails queued messages that Telegram's rate limit for their chats holds back (level 8).
+    case giveUp(BroadcastID, [OutboxID])
 }
 
 extension Command {
@@ -49,7 +51,7 @@ extension BroadcastCommand {
         case .trial(let id, _, let user): (id, [user])
         case .queue(let id, _, let users), .queueWithExcerpts(let id, _, let users, _, _):
             (id, users)
-        case .save, .remove, .start, .pause, .resume, .cancel, .begin, .finish, .halt: nil
+        case .save, .remove, .start, .pause, .resume, .cancel, .begin, .finish, .halt, .giveUp: nil
         }
     }
 }
@@ -81,6 +83,7 @@ extension BroadcastCommand: CommandFamily {
         case .queueWithExcerpts: return CommandTraits(.fifth, isIdempotent: true)
         case .halt(_, .walletBlocked): return CommandTraits(.fifth)
         case .begin, .finish, .halt: return CommandTraits(.fourth)
+        case .giveUp: return CommandTraits(.eighth, isIdempotent: true)
         }
     }
 
@@ -93,6 +96,8 @@ extension BroadcastCommand: CommandFamily {
         case .trial(let id, _, _), .queue(let id, _, _), .queueWithExcerpts(let id, _, _, _, _):
             return .broadcast(.queue(id, from: TelegramID(0), []))
         case .remove, .start, .pause, .resume, .cancel, .begin, .finish, .halt: return Command(self)
+        // The journal has none of the messages.
+        case .giveUp: return .advance
         }
     }
 
@@ -124,6 +129,7 @@ extension BroadcastCommand: CommandFamily {
             state.queueBroadcast(id, from: from, users, excerpts, readAt: index)
         case .finish(let id): state.finishBroadcast(id)
         case .halt(let id, let problem): state.pauseBroadcast(id, by: nil, problem: problem)
+        case .giveUp(let id, let messages): state.giveUp(messages, ofBroadcast: id)
         }
     }
 
@@ -140,6 +146,7 @@ extension BroadcastCommand: CommandFamily {
         case finish = 81
         case halt = 82
         case queueWithExcerpts = 83
+        case giveUp = 84
     }
 
     func encode(into writer: inout ByteWriter) {
@@ -158,6 +165,7 @@ extension BroadcastCommand: CommandFamily {
             put(.queueWithExcerpts, id, from, users, excerpts, index, into: &writer)
         case .finish(let id): put(.finish, id, into: &writer)
         case .halt(let id, let problem): put(.halt, id, problem, into: &writer)
+        case .giveUp(let id, let messages): put(.giveUp, id, messages, into: &writer)
         }
     }
 
@@ -177,6 +185,7 @@ extension BroadcastCommand: CommandFamily {
                 try r.take(), from: try r.take(), try r.take(), try r.take(), readAt: try r.take())
         case .finish: self = .finish(try r.take())
         case .halt: self = .halt(try r.take(), try r.take())
+        case .giveUp: self = .giveUp(try r.take(), try r.take())
         }
     }
 }

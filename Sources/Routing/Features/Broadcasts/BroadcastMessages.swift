@@ -6,6 +6,9 @@ extension RoutingState {
     /// How many of a broadcast's messages are queued or being sent.
     public func pendingCount(of id: BroadcastID) -> Int { outgoing.count(of: id) }
 
+    /// Those messages, oldest first.
+    public func pendingMessages(of id: BroadcastID) -> [OutboxMessage] { outgoing.messages(of: id) }
+
     /// Whether a customer has unsubscribed or is blocked by the team.
     public func isExcludedFromBroadcasts(_ user: TelegramID, of project: ProjectID) -> Bool {
         isUnsubscribed(user, of: project) || isBarred(user, of: project)
@@ -145,6 +148,17 @@ extension RoutingState {
         {
             settle(message.id, .withdrawn)
         }
+    }
+
+    /// Applies `BroadcastCommand.giveUp`. A message whose call has begun meanwhile stays.
+    mutating func giveUp(_ messages: [OutboxID], ofBroadcast id: BroadcastID) -> Outcome {
+        let failure = DeliveryResult.failed(reason: StoredReason.chatLimited, unreachable: nil)
+        for each in messages {
+            guard let message = outgoing[each], message.broadcast == id, message.state == .queued
+            else { continue }
+            finishSending(ofBroadcast: message, failure)
+        }
+        return .done(id: id.rawValue)
     }
 
     /// Applies the result of the call for a broadcast's message or a trial.
