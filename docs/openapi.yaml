@@ -10802,7 +10802,7 @@ components:
           type: string
           description: >-
             A more precise cause than `failureCode`, if one is known. `advice` explains it. Later releases may add
-            values. The current ones are `voiceForbidden`, `mediaForbidden`, `privacy`, `paidMessages`,
+            values. The current ones are `voiceForbidden`, `mediaForbidden`, `privacy`, `paidMessages`, `chatLimited`,
             `blockedByOwner`, `invalidRecipient`, `noWriteAccess`, `topicMissing`, `chatMoved`, `botRestricted`,
             `botLoggedOut`, `tooLong`, `emptyText`, `invalidLink`, `invalidFormatting`, `invalidButtons`,
             `invalidQuote`, `fileTooLarge`, `invalidFile`, `invalidAlbum`, `uploadFailed`, `fileLost`, `nodeCutOff`,
@@ -13046,7 +13046,7 @@ components:
         failures: {type: integer, minimum: 0, description: The current number of consecutive failed attempts.}
         nextTry:
           oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]
-          description: The earliest time of the next attempt. Null if there is no retry delay.
+          description: When the delivery that failed last is retried. Null if a delivery has succeeded since.
         lastDelivered: {oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]}
         lastFailed: {oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]}
         lastError: {type: [string, 'null']}
@@ -13081,8 +13081,9 @@ components:
         a redirect, is retried after 5 seconds, 30 seconds, 2 minutes, 10 minutes and then every hour. When an attempt
         fails, all deliveries older than 24 hours are abandoned.
 
-        Events arrive in order and at least once; see docs/guides/integrations.md#retries. Pending deliveries survive
-        node failures, within the limits of docs/reference/limits.md#replicated-tables.
+        Events arrive at least once, and each customer's in order. Up to 64 requests are in flight; see
+        docs/guides/integrations.md#retries. Pending deliveries survive node failures, within the limits of
+        docs/reference/limits.md#replicated-tables.
 
         Erasure and retention remove text, names, failure reasons and `tags` from pending events. The list of pending
         deliveries never shows text or customers' names.
@@ -13093,6 +13094,7 @@ components:
           type: string
           description: The delivery ID. It is the same for every attempt, so use it to detect duplicates.
         event: {oneOf: [{$ref: '#/components/schemas/HookEvent'}, {type: string, enum: [ping]}]}
+        failures: {type: integer, minimum: 0, description: The failed attempts. Only in the list of pending deliveries.}
         at: {$ref: '#/components/schemas/Time'}
         project: {$ref: '#/components/schemas/Named'}
         data:

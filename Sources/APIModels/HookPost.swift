@@ -75,6 +75,8 @@ package struct HookPost: Encodable {
     var at: String
     var project: API.Named
     var data: Data
+    /// The failed attempts; only in a listing of the queue.
+    var failures: Int?
 
     /// A delivery to a hook in words. Names are those of now, all else is the event's own.
     /// A listing of the queue omits message text and customers' names, which keeps its pages small.
@@ -82,7 +84,14 @@ package struct HookPost: Encodable {
         _ delivery: HookDelivery, to hook: Hook, in state: RoutingState, isListing: Bool = false
     ) {
         var settings = hook.settings
-        if isListing { settings.includesContent = false }
+        if isListing {
+            settings.includesContent = false
+            // Below level 8, only the oldest delivery has been attempted.
+            let isAttempted =
+                state.level.has(.parallelEvents)
+                || state.delivery(to: hook.id, after: 0)?.sequence == delivery.sequence
+            failures = isAttempted ? Int(state.backoff(of: delivery, to: hook.id).failures) : 0
+        }
         id = hook.name(of: delivery)
         event = delivery.what.kind.word
         at = delivery.at.text

@@ -21,7 +21,8 @@ package final class DeliveryJob: Job {
     package var subscriptions: Set<EventKind> { destination.traits.events }
 
     package func applied(_ event: Event) {
-        if let queue, let key = destination.key(affectedBy: event) { queue.wake(key) }
+        guard let queue else { return }
+        for key in destination.keys(affectedBy: event) { queue.wake(key) }
     }
 
     package func leadershipChanged() {

@@ -40,8 +40,8 @@ package protocol Destination: PendingDeliveries {
     var traits: DestinationTraits { get }
     /// The keys that have deliveries. Read when the node becomes the leader.
     var pendingKeys: [DeliveryKey] { get }
-    /// The key that an event gives a new delivery or a new backoff.
-    func key(affectedBy event: Event) -> DeliveryKey?
+    /// The keys that an event gives a new delivery or a new backoff.
+    func keys(affectedBy event: Event) -> [DeliveryKey]
 
     typealias Prepared = (Result<OutgoingRequest, RequestFailure>) -> Void
     /// Builds the request of a delivery that `next` has just returned, once per attempt. It may
@@ -75,7 +75,7 @@ package struct DestinationTraits {
     package var label: String
     /// The log message of a failed attempt.
     package var failureMessage: String
-    /// The kinds of events that `Destination.key(affectedBy:)` receives.
+    /// The kinds of events that `Destination.keys(affectedBy:)` receives.
     package var events: Set<EventKind>
     /// Requests in flight to one endpoint, each with a different key.
     package var concurrency: Int

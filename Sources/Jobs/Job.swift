@@ -40,7 +40,7 @@ package enum EventKind: Int, CaseIterable {
         case .botUsed: self = .botUsage
         case .outboxQueued, .outboxChanged: self = .outbox
         case .deliveryFailed: self = .deliveryFailure
-        case .hookChanged: self = .hook
+        case .hookChanged, .hookBackoffEnded: self = .hook
         case .conversionDue: self = .conversion
         case .pushDue: self = .push
         case .programChanged: self = .program

@@ -791,6 +791,9 @@ extension RoutingState {
         }
     }
 
+    /// A new feature level lets outgoing events overtake each other.
+    mutating func didChangeEventOrder() { wakeHooks() }
+
     /// Tells consoles that `visibleFeatures` may have changed.
     mutating func didChangeFeatureUse(in project: ProjectID) {
         if level.has(.featureSwitches) { draft.applied.events.append(.projectChanged(project)) }

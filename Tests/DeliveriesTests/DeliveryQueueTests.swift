@@ -19,7 +19,7 @@ private struct ChatDestination: ImmediateDestination {
 
     var now: LogTime { LogTime(milliseconds: loop.now / 1_000_000) }
     var pendingKeys: [DeliveryKey] { store.keys }
-    func key(affectedBy event: Event) -> DeliveryKey? { nil }
+    func keys(affectedBy event: Event) -> [DeliveryKey] { [] }
     func retryState(of key: DeliveryKey) -> RetryState { store.retryState(of: key) }
     func next(for key: DeliveryKey, after sequence: Int64) -> Int64? {
         store.next(for: key, after: sequence)

@@ -23,10 +23,13 @@ extension Workload {
         let failures = [
             AttemptResult.failed(reason: "500"), .failed(reason: "-"), .gone(reason: "410"),
         ]
-        let reports = waiting.map { delivery in
+        // Different customers' events overtake each other.
+        let ended = waiting.filter { _ in cluster.chance.happens(permille: 800) }
+        let reports = ended.map { delivery in
             let isDelivered = cluster.chance.happens(permille: 700)
             let attempt = AttemptReport(
-                sequence: delivery.sequence, failures: hook.failures,
+                sequence: delivery.sequence,
+                failures: view.state.backoff(of: delivery, to: hook.id).failures,
                 result: isDelivered ? .delivered : cluster.chance.pick(failures),
                 status: isDelivered ? 204 : 500, milliseconds: 20)
             return HookReport(hook: hook.id, attempt)

@@ -40,9 +40,9 @@ struct ConversionSender: Destination {
         }
     }
 
-    func key(affectedBy event: Event) -> DeliveryKey? {
-        guard case .conversionDue(let id, let lane) = event else { return nil }
-        return DeliveryKey(endpoint: id.rawValue, ordering: lane)
+    func keys(affectedBy event: Event) -> [DeliveryKey] {
+        guard case .conversionDue(let id, let lane) = event else { return [] }
+        return [DeliveryKey(endpoint: id.rawValue, ordering: lane)]
     }
 
     func next(for key: DeliveryKey, after sequence: Int64) -> Int64? {

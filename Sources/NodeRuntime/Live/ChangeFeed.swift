@@ -196,7 +196,7 @@ final class ChangeFeed {
                 append(.project(id), to: stream(.project(id)), at: index)
             case .linkChanged, .outboxQueued, .hookChanged, .signedOut, .sessionAssigned,
                 .handedOver, .botUsed, .programChanged, .conversionDue, .broadcastChanged, .pushDue,
-                .deliveryFailed:
+                .deliveryFailed, .hookBackoffEnded:
                 break
             }
         }

@@ -59,11 +59,11 @@ final class ProgramDestination: ImmediateDestination {
         }
     }
 
-    func key(affectedBy event: Event) -> DeliveryKey? {
+    func keys(affectedBy event: Event) -> [DeliveryKey] {
         guard case .programChanged(let id, let lane?) = event,
             node.state.program(of: id).webhook != nil
-        else { return nil }
-        return DeliveryKey(endpoint: id.rawValue, ordering: lane)
+        else { return [] }
+        return [DeliveryKey(endpoint: id.rawValue, ordering: lane)]
     }
 
     func next(for key: DeliveryKey, after sequence: Int64) -> Int64? {

@@ -29,9 +29,11 @@ final class WebPushDestination: ImmediateDestination {
             .map(DeliveryKey.init)
     }
 
-    func key(affectedBy event: Event) -> DeliveryKey? {
-        guard case .pushDue(let id) = event else { return nil }
-        return node.state.pushDevice(id).map(DeliveryKey.init)
+    func keys(affectedBy event: Event) -> [DeliveryKey] {
+        guard case .pushDue(let id) = event, let device = node.state.pushDevice(id) else {
+            return []
+        }
+        return [DeliveryKey(device)]
     }
 
     func next(for key: DeliveryKey, after sequence: Int64) -> Int64? {

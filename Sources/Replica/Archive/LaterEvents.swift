@@ -31,8 +31,10 @@ struct LaterEvents {
     private var queued: [HookID: [Int64: HookDelivery]] = [:]
     private var lastStanding: [Stream: News] = [:]
     private var overdue: Set<Stream> = []
-    /// The time of the last customer's message that each webhook has delivered, in order.
+    /// The time of the newest customer's message that each webhook has delivered.
     private var messagesThrough: [HookID: LogTime] = [:]
+    /// The `sender` of each customer's message in `queued`.
+    private var senders: [HookID: [Int64: TelegramID]] = [:]
 
     /// Takes a command, with the rows that it has changed.
     mutating func note(
@@ -47,15 +49,39 @@ struct LaterEvents {
         for row in rows where row.table == .hookDelivery {
             let hook = HookID(row.major)
             let delivery = state.delivery(to: hook, after: row.minor - 1)
-            queued[hook, default: [:]][row.minor] = delivery?.sequence == row.minor ? delivery : nil
+            let waiting = delivery?.sequence == row.minor ? delivery : nil
+            queued[hook, default: [:]][row.minor] = waiting
+            let message = waiting?.what.kind == .messageReceived ? waiting?.what.session : nil
+            senders[hook, default: [:]][row.minor] = message.map { Self.sender(of: $0, in: state) }
         }
+    }
+
+    /// A session's customer. A restore can renumber those of connected chats, so they count as one.
+    private static func sender(of session: SessionID, in state: RoutingState) -> TelegramID {
+        guard let user = state.session(session)?.user, !user.isOfConnectedChat else {
+            return TelegramID(0)
+        }
+        return user
+    }
+
+    /// The time of each sender's oldest message that a webhook has not delivered. Other customers'
+    /// messages can have overtaken it.
+    private func undelivered(to hook: HookID) -> [TelegramID: LogTime] {
+        var oldest: [TelegramID: LogTime] = [:]
+        for (sequence, sender) in senders[hook] ?? [:] {
+            guard let at = queued[hook]?[sequence]?.at else { continue }
+            oldest[sender] = min(oldest[sender] ?? at, at)
+        }
+        return oldest
     }
 
     private mutating func noteDelivered(
         _ delivery: HookDelivery, to hook: HookID, target: RoutingState
     ) {
         let news = News(delivery.what)
-        if news.kind == .messageReceived { messagesThrough[hook] = delivery.at }
+        if news.kind == .messageReceived {
+            messagesThrough[hook] = max(messagesThrough[hook] ?? delivery.at, delivery.at)
+        }
         // A later session has another ID in the new history, so all about it is news.
         guard let session = delivery.what.session, target.isErased(session) != nil else { return }
         let stream = Stream(hook: hook, session: session)
@@ -75,7 +101,9 @@ struct LaterEvents {
                     new[session, default: []].append(delivery)
                 }
             }
+            let oldest = undelivered(to: hook)
             for (session, deliveries) in new.sorted(by: { $0.key < $1.key }) {
+                let missingFrom = oldest[Self.sender(of: session, in: history.state)]
                 let stream = Stream(hook: hook, session: session)
                 let last = deliveries.map { News($0.what) }.last(where: \.isStanding)
                 for delivery in deliveries {
@@ -85,6 +113,7 @@ struct LaterEvents {
                         case .overdue: overdue.contains(stream)
                         case .messageReceived:
                             messagesThrough[hook].map { delivery.at <= $0 } == true
+                                && missingFrom.map { delivery.at >= $0 } != true
                         default: news.isStanding && last == lastStanding[stream]
                         }
                     if isKnown { history.state.dropDelivery(delivery.sequence, of: hook) }

@@ -132,6 +132,8 @@ public enum Event: Hashable, Sendable {
     indirect case deliveryFailed(OutboxMessage, epoch: UInt64)
     /// A hook changed, or something waits for it.
     case hookChanged(HookID)
+    /// A hook's delivery that had failed is gone, or may be tried at once (level 8).
+    case hookBackoffEnded(HookID, sequence: Int64)
     /// A lane of a conversion destination has something to send, now or after its backoff.
     case conversionDue(ConversionDestinationID, lane: Int64)
     /// A device has a notification to be sent, now or after its backoff.

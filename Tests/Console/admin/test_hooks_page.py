@@ -104,9 +104,10 @@ def test_the_history_follows_the_attempts(new_office, receiver):
     dialog = page.get_by_role("dialog", name="Delivery history")
     expect(dialog).to_contain_text("No attempts yet")
     receiver.answers = [204, 503, *[500] * 100]
-    for _ in range(2):
-        delivery = office.admin.post(f"/api/v1/hooks/{hook['id']}/ping", {})["delivery"]
-    attempts = f"/api/v1/hooks/{hook['id']}/attempts"
+    attempts, ping = (f"/api/v1/hooks/{hook['id']}/{each}" for each in ("attempts", "ping"))
+    office.admin.post(ping, {})
+    wait_until("the first is delivered", lambda: office.admin.get(attempts)["items"])
+    delivery = office.admin.post(ping, {})["delivery"]
     wait_until("the retry has failed", lambda: len(office.admin.get(attempts)["items"]) >= 3)
     page.clock.fast_forward(REFRESH)
     rows = dialog.get_by_role("listitem")

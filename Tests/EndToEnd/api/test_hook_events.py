@@ -156,7 +156,7 @@ def test_pending_events_outlive_the_leader_but_not_an_erasure_or_an_opt_out(desk
         # Saving a webhook ends its backoff.
         desk.admin.put(receiver.path, {})
 
-    first, second = received(kept, 2)
+    first, second = sorted(received(kept, 2), key=lambda data: int(data["session"]["customer"]))
     assert "text" not in first["message"] and "name" not in first["session"]
     assert int(first["session"]["customer"]) < 0
     assert second["message"]["text"] == "Keep me"
@@ -175,6 +175,6 @@ def test_an_import_of_customers_sends_no_event(desk, subscribe):
         desk.admin.url, "POST", f"{project}/customers/import", headers, file.encode())
     result = json.loads(response.body.splitlines()[-1])
     assert (result["done"], result["created"], result["updated"]) == (True, 1, 1)
-    # Events arrive in order, so those of the import would come before this one.
     desk.admin.patch(f"{project}/customers/{last}/profile", {"tags": ["a"]})
+    wait_until("nothing waits", lambda: not desk.admin.get(receiver.path, fresh=1)["waiting"])
     assert [each["session"]["customer"] for each in received(receiver, 1)] == [str(last)]

@@ -1,4 +1,4 @@
-"""Hooks: events are posted to a receiver, signed, in order, again until it takes them."""
+"""Hooks: events are posted to a receiver, signed, and again until it takes them."""
 
 from datetime import datetime, timedelta
 
@@ -122,15 +122,16 @@ def test_a_click_is_told_at_whatever_node_it_came(desk, receiver, add_hook):
 
 def test_what_fails_comes_again_under_the_same_name_before_what_is_behind(
         desk, receiver, add_hook):
-    hook = add_hook(receiver, ["link.clicked"])
+    hook, user = add_hook(receiver, ["message.received"]), new_user()
     receiver.answers = [500]
-    click(desk)
+    desk.write(user, "One")
     wait_until("told", lambda: show(desk, hook)["lastError"] == "the receiver answered 500")
-    click(desk)
+    desk.write(user, "Two")
     desk.cluster.settle()
     assert show(desk, hook)["waiting"] == 2
     waiting = desk.admin.get(f"/api/v1/hooks/{hook['id']}/deliveries")["items"]
-    assert [each["event"] for each in waiting] == ["link.clicked"] * 2
+    assert [(each["event"], each["failures"]) for each in waiting] == [
+        ("message.received", 1), ("message.received", 0)]
     assert show(desk, hook)["failures"] == 1 and show(desk, hook)["nextTry"]
     desk.cluster.advance(5, step=0.5)
     wait_until("both came", lambda: len(receiver.taken()) == 2)
@@ -246,14 +247,15 @@ def test_what_waits_is_told_in_the_metrics_of_every_node(desk, receiver, add_hoo
 
 @on_three_nodes
 def test_a_leader_that_dies_takes_no_event_with_it(desk, receiver, add_hook):
-    cluster, hook = desk.cluster, add_hook(receiver, ["link.clicked"])
+    cluster, hook = desk.cluster, add_hook(receiver, ["message.received"])
+    users = [new_user() for _ in range(4)]
     desk.wait_known()
     leader = cluster.wait_leader()
     others = [node.number for node in cluster.nodes if node is not leader]
     # The leader dies in the middle of the queue.
-    receiver.pause = 0.15
+    receiver.pause = 0.6
     for number in range(40):
-        click(desk, others[number % 2])
+        desk.write(users[number % 4], "Hello", node=others[number % 2])
     wait_until("some came", lambda: len(receiver.taken()) >= 5)
     leader.kill()
     try:
@@ -264,8 +266,9 @@ def test_a_leader_that_dies_takes_no_event_with_it(desk, receiver, add_hook):
         cluster.start()
     wait_until("nothing waits", lambda: show(desk, hook)["waiting"] == 0)
     taken = receiver.taken()
-    assert len({call.document["data"]["click"]["id"] for call in taken}) == 40
-    names = [tuple(map(int, call.delivery.split("-"))) for call in taken]
-    assert names == sorted(names), "in the order of the log"
+    for user in users:
+        names = [tuple(map(int, call.delivery.split("-"))) for call in taken
+                 if call.document["data"]["session"]["customer"] == str(user)]
+        assert len(names) == 10 and names == sorted(names), "in the order of the log"
     assert all(call.is_signed(hook["secret"]) for call in taken)
     assert show(desk, hook)["delivered"] == 40

@@ -188,6 +188,24 @@ def test_a_carried_message_is_not_announced_again(archive):
         assert hook.events() == ["session.opened", "message.received"] * 2
 
 
+def test_a_carried_message_is_announced_if_another_customers_overtook_it(archive) -> None:
+    with contextlib.closing(Receiver()) as hook:
+        archive.admin.post(f"{archive.project}/hooks", {
+            "url": hook.url, "events": ["message.received"], "includeContent": True})
+        target = archive.moment()
+        hook.decide = lambda call: 500 if b"Overtaken" in call.body else 204
+        archive.customer("Overtaken")
+        archive.customer("Delivered")
+        archive.until("the later event", hook.taken)
+        wait_until("its report", lambda: metric(archive.node, "hook_deliveries_waiting") == 1)
+        archive.restore(target)
+        hook.decide = lambda call: 204
+        archive.until("the queue is empty", lambda: not metric(
+            archive.node, "hook_deliveries_waiting"))
+        assert [call.document["data"]["message"]["text"] for call in hook.taken()] == [
+            "Delivered", "Overtaken"]
+
+
 def test_a_request_passes_the_menu_and_survives_a_mistaken_deletion(archive):
     menus.publish(archive.admin, archive.desk.id, {"start": "main", "steps": [
         menus.buttons("main", "Choose", ("Hours", "hours")), menus.end("hours", "9 to 5")]})

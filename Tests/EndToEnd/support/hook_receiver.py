@@ -8,6 +8,7 @@ import json
 import socket
 import threading
 import time
+from collections.abc import Callable
 
 from driver.waiting import pause as wait
 
@@ -22,6 +23,8 @@ class Receiver:
         # Bytes of each answer's body; a 204 has none.
         self.length = 0
         self.calls = []
+        # Gives the status for a call that `answers` has none for. It may block.
+        self.decide: Callable[[Call], int] = lambda call: 204
         self.lock = threading.Lock()
         receiver = self
 
@@ -40,17 +43,23 @@ class Receiver:
             def log_message(self, *arguments):
                 pass
 
-        self.server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler)
+        class Server(http.server.ThreadingHTTPServer):
+            # A node opens many connections at once.
+            request_queue_size = 128
+
+        self.server = Server(("127.0.0.1", 0), Handler)
         self.server.daemon_threads = True
         threading.Thread(target=self.server.serve_forever, daemon=True).start()
         self.url = f"http://127.0.0.1:{self.server.server_address[1]}/hooks?of=roundhouse"
 
     def take(self, path, headers, body):
         """Notes a call; gives the status of its answer."""
+        call = Call(path, headers, body, None)
+        status = self.decide(call)
         with self.lock:
-            status = self.answers.pop(0) if self.answers else 204
-            self.calls.append(Call(path, headers, body, status))
-            return status
+            call.status = self.answers.pop(0) if self.answers else status
+            self.calls.append(call)
+            return call.status
 
     def taken(self):
         """The calls that were answered well, each delivery once, in order."""

@@ -222,6 +222,50 @@ import Wire
         #expect(house.state().lastError == "the receiver answered 500", "it is told still")
     }
 
+    @Test func `Each delivery has its own backoff, until the hook is saved`() throws {
+        var house = House()
+        house.ping(3)
+        let (hook, sequences) = (house.hook, house.waiting.map(\.sequence))
+        let results: [AttemptResult] = [.failed(reason: "500"), .failed(reason: "500"), .delivered]
+        let reports = zip(sequences, results).map {
+            HookReport(hook: hook, sequence: $0, failures: 0, result: $1)
+        }
+        #expect(house.world.apply(.hooks(.finishDeliveries(reports))) == .done(id: 3))
+        let due = house.world.time.adding(milliseconds: 5_000)
+        #expect(house.waiting.map(\.retry.notBefore) == [due, due])
+        #expect(house.waiting.map(\.retry.failures) == [1, 1] && house.state().failures == 0)
+        #expect(house.world.apply(.hooks(.finishDeliveries(reports))) == .done(id: 0))
+        #expect(try house.world.rebuilt() == house.world.state)
+
+        house.world.done(.hooks(.passOverDelivery(sequences[0], of: hook, by: nil)))
+        let skipped = Event.hookBackoffEnded(hook, sequence: sequences[0])
+        #expect(house.world.applied.events.contains(skipped))
+        house.world.done(.hooks(.updateHook(hook, by: nil, Self.settings, sealedSecret: [])))
+        let released = Event.hookBackoffEnded(hook, sequence: sequences[1])
+        #expect(house.world.applied.events.contains(released))
+        #expect(house.waiting.map(\.retry) == [RetryState()])
+        #expect(try house.world.rebuilt() == house.world.state)
+    }
+
+    @Test func `At level 7 the backoff is shared, and the raise wakes the leader`() {
+        var world = World()
+        world.done(.raiseLevel(to: .seventh))
+        let project = world.project([])
+        let hook = HookID(
+            world.done(.hooks(.createHook(by: nil, project, Self.settings, sealedSecret: [1]))))
+        let first = world.done(.hooks(.pingHook(hook, by: nil)))
+        let second = world.done(.hooks(.pingHook(hook, by: nil)))
+        let report = HookReport(
+            hook: hook, sequence: first, failures: 0, result: .failed(reason: "500"))
+        world.done(.hooks(.finishDeliveries([report])))
+        let later = world.state.delivery(second, to: hook)!
+        #expect(world.state.backoff(of: later, to: hook).failures == 1)
+        #expect(world.state.delivery(first, to: hook)?.retry == RetryState())
+        world.done(.raiseLevel(to: .eighth))
+        #expect(world.applied.events.contains(.hookChanged(hook)))
+        #expect(world.state.backoff(of: later, to: hook) == RetryState())
+    }
+
     @Test func `After 24 hours what fails is given up, with what is as old`() throws {
         var house = House()
         house.ping(2)

@@ -43,6 +43,7 @@ extension RoutingState {
         }
         if level.introduces(.onlineTime) { beginOnlineTime() }
         if level.introduces(.sessionTimers) { beginTimers() }
+        if level.introduces(.parallelEvents) { didChangeEventOrder() }
         if level.introduces(.protectiveDefaults) {
             for slot in rooms.indices { migrateToEighth(slot) }
         }

@@ -82,9 +82,17 @@ extension Hook {
 }
 
 extension HookDelivery {
+    /// Introduces the backoff, which comes before the event's own tag.
+    private static let retryTag: UInt8 = 7
+
     func encoded() -> [UInt8] {
         var writer = ByteWriter(capacity: 32)
         writer.put(at)
+        if retry.failures > 0 {
+            writer.u8(Self.retryTag)
+            writer.put(retry.failures)
+            writer.put(retry.notBefore)
+        }
         switch what {
         case .assigned(let session, let agent, let version):
             writer.u8(0)
@@ -120,8 +128,15 @@ extension HookDelivery {
     init(sequence: Int64, value: [UInt8]) throws(WireError) {
         var reader = ByteReader(value)
         let at: LogTime = try reader.take()
-        let start = reader.offset
-        let tag = try reader.u8()
+        var start = reader.offset
+        var tag = try reader.u8()
+        var retry = RetryState()
+        if tag == Self.retryTag {
+            retry.failures = try reader.take()
+            retry.notBefore = try reader.take()
+            start = reader.offset
+            tag = try reader.u8()
+        }
         let what: What
         switch tag {
         case 0:
@@ -138,7 +153,7 @@ extension HookDelivery {
         case 6: what = .customer(try reader.take())
         default: throw reader.unknown(tag, at: start)
         }
-        self.init(sequence: sequence, at: at, what: what)
+        self.init(sequence: sequence, at: at, what: what, retry: retry)
         try reader.expectEnd()
     }
 }

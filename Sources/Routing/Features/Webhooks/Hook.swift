@@ -78,11 +78,12 @@ public struct Hook: Hashable, Sendable {
     public internal(set) var settings: HookSettings
     /// Signs what is posted; sealed by the ingress.
     public internal(set) var sealedSecret: [UInt8]
-    /// The backoff, which all deliveries to the hook share.
+    /// The backoff that all deliveries share. From level 8 each has its own, and this only shows
+    /// the failures since the last success and the retry of the latest.
     public internal(set) var retry = RetryState()
     /// Tries that failed since the last one that did not.
     public var failures: UInt32 { retry.failures }
-    /// Nothing is tried before this moment; nil: at once.
+    /// When the delivery that failed last is retried; nil: at once.
     public var notBefore: LogTime? { retry.notBefore }
     /// Deliveries that were taken.
     public internal(set) var delivered: UInt64 = 0
@@ -123,7 +124,7 @@ public struct Hook: Hashable, Sendable {
     static let expiryMilliseconds: Int64 = 24 * 3_600_000
 }
 
-/// An event on its way to a hook. It never changes: what grows with each try is the hook's.
+/// An event on its way to a hook.
 public struct HookDelivery: Hashable, Sendable {
     /// What happened.
     public enum What: Hashable, Sendable {
@@ -198,6 +199,8 @@ public struct HookDelivery: Hashable, Sendable {
     public let at: LogTime
     /// What happened.
     public let what: What
+    /// Its own backoff (level 8).
+    var retry = RetryState()
 
     /// How many deliveries one entry may make.
     package static let perEntry: Int64 = 65_536

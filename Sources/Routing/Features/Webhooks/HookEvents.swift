@@ -78,7 +78,9 @@ extension RoutingState {
     /// Takes a delivery out of its queue; false: it does not wait any more.
     mutating func take(_ sequence: Int64, from id: HookID) -> Bool {
         let expiresNext = features.hooks.queues[id]?.oldestCustomerEvent?.sequence == sequence
+        let hasFailed = (features.hooks.queues[id]?[sequence]?.retry.failures ?? 0) > 0
         guard features.hooks.queues[id]?.remove(sequence) == true else { return false }
+        if hasFailed { draft.applied.events.append(.hookBackoffEnded(id, sequence: sequence)) }
         if expiresNext { scheduleCustomerEvents(of: id) }
         removeContent(of: sequence, from: id)
         if features.hooks.queues[id]!.count == 0 { features.hooks.queues[id] = nil }
@@ -98,7 +100,7 @@ extension RoutingState {
         for report in reports {
             let (id, attempt) = (report.hook, report.attempt)
             guard let delivery = features.hooks.queues[id]?[attempt.sequence],
-                features.hooks.all[id]!.retry.count(attempt, at: now.time, policy: Hook.retryPolicy)
+                countAttempt(attempt, of: delivery, to: id)
             else { continue }
             switch attempt.result {
             case .delivered:
@@ -119,6 +121,44 @@ extension RoutingState {
         }
         for id in recorded { writeHistory(ofHook: id) }
         return .done(id: counted)
+    }
+
+    /// Updates the backoff. Returns false for a failure that was already counted.
+    private mutating func countAttempt(
+        _ attempt: AttemptReport, of delivery: HookDelivery, to id: HookID
+    ) -> Bool {
+        let (time, policy) = (now.time, Hook.retryPolicy)
+        guard level.has(.parallelEvents), attempt.result != .delivered else {
+            return features.hooks.all[id]!.retry.count(attempt, at: time, policy: policy)
+        }
+        var retry = delivery.retry
+        guard retry.count(attempt, at: time, policy: policy) else { return false }
+        setBackoff(retry, of: delivery, to: id)
+        features.hooks.all[id]!.retry.failures &+= 1
+        features.hooks.all[id]!.retry.notBefore = retry.notBefore
+        return true
+    }
+
+    /// Lets the failed deliveries that are due after `time` be tried at once.
+    mutating func endBackoffs(ofHook id: HookID, beyond time: LogTime) {
+        for delivery in features.hooks.queues[id]?.waiting ?? [] {
+            guard let due = delivery.retry.notBefore, due > time else { continue }
+            setBackoff(RetryState(), of: delivery, to: id)
+            draft.applied.events.append(.hookBackoffEnded(id, sequence: delivery.sequence))
+        }
+    }
+
+    private mutating func setBackoff(_ retry: RetryState, of delivery: HookDelivery, to id: HookID)
+    {
+        var delivery = delivery
+        delivery.retry = retry
+        features.hooks.queues[id]!.replace(delivery)
+        draft.applied.write(.hookDelivery, id.rawValue, delivery.sequence, as: delivery.encoded())
+    }
+
+    /// Makes the leader examine every queue again.
+    mutating func wakeHooks() {
+        for id in waitingHooks { draft.applied.events.append(.hookChanged(id)) }
     }
 
     /// Notes a failure, and gives up the deliveries that have expired.

@@ -39,7 +39,10 @@ struct HookQueue: Equatable, Sendable {
 
     /// The delivery with this number, if it waits.
     subscript(sequence: Int64) -> HookDelivery? {
-        contains(sequence) ? next(after: sequence - 1) : nil
+        for lane in lanes where lane.contains(sequence) {
+            return lane.waiting(after: sequence - 1).first
+        }
+        return nil
     }
 
     /// Whether one waits.
@@ -63,6 +66,11 @@ struct HookQueue: Equatable, Sendable {
     /// Adds the newest.
     mutating func append(_ delivery: HookDelivery) {
         lanes[delivery.what.kind.priority.rawValue].append(delivery)
+    }
+
+    /// Replaces the waiting delivery with the same number.
+    mutating func replace(_ delivery: HookDelivery) {
+        lanes[delivery.what.kind.priority.rawValue].replace(delivery)
     }
 
     /// The delivery to drop next; nil if the queue is within its limits. That is the oldest one,
@@ -121,6 +129,11 @@ private struct Lane: Equatable, Sendable {
     }
 
     mutating func append(_ delivery: HookDelivery) { items.append(delivery) }
+
+    mutating func replace(_ delivery: HookDelivery) {
+        let place = place(from: delivery.sequence)
+        items[place] = delivery
+    }
 
     mutating func remove(_ sequence: Int64) -> Bool {
         guard contains(sequence) else { return false }

@@ -22,6 +22,15 @@ extension RoutingState {
     public func delivery(to hook: HookID, after sequence: Int64) -> HookDelivery? {
         features.hooks.queues[hook]?.next(after: sequence)
     }
+    /// The delivery with this number, if it waits.
+    public func delivery(_ sequence: Int64, to hook: HookID) -> HookDelivery? {
+        features.hooks.queues[hook]?[sequence]
+    }
+    /// The backoff that holds a delivery: its own, or below level 8 its hook's.
+    public func backoff(of delivery: HookDelivery, to hook: HookID) -> RetryState {
+        if level.has(.parallelEvents) { return delivery.retry }
+        return features.hooks.all[hook]?.retry ?? RetryState()
+    }
     /// What all hooks add up to: waiting, given up, dropped.
     public var hookTotals: (waiting: Int, givenUp: UInt64, dropped: UInt64) {
         features.hooks.all.values.reduce(
@@ -61,6 +70,7 @@ extension RoutingState {
         features.hooks.all[id]!.settings = settings
         if !secret.isEmpty { features.hooks.all[id]!.sealedSecret = secret }
         features.hooks.all[id]!.retry = RetryState()
+        endBackoffs(ofHook: id, beyond: LogTime(milliseconds: .min))
         features.hooks.changed.note(id)
         return .done(id: id.rawValue)
     }
@@ -133,6 +143,7 @@ extension RoutingState {
 
     /// Ends the backoffs that `resetTime` left in the future.
     mutating func resetHookTimes() {
+        for id in waitingHooks { endBackoffs(ofHook: id, beyond: now.time) }
         resetCustomerEventTimes()
         for id in features.hooks.all.keys.sorted()
         where features.hooks.all[id]!.notBefore ?? now.time > now.time {

@@ -177,7 +177,7 @@ extension API {
         var dropped: Int64
         /// Tries that failed one after the other, up to now.
         var failures: Int
-        /// Nothing is tried before; null: at once.
+        /// When the delivery that failed last is retried; null: at once.
         @Null var nextTry: String?
         @Null var lastDelivered: String?
         @Null var lastFailed: String?

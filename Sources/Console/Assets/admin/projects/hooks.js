@@ -29,11 +29,10 @@ const hookFacts = (hook) => facts([
     [t('projects.hooks.nextTry'), hook.enabled && hook.nextTry && full(hook.nextTry)],
 ]);
 
-/** Deliveries go out in order, so only the first has been attempted. */
 function deliveryTable(hook, button) {
-    const stateOf = (isFirst) => {
+    const stateOf = ({ failures }) => {
         if (!hook.enabled) return pill(t('projects.hooks.paused'));
-        return isFirst && hook.failures ? pill(t('projects.hooks.retrying'), 'warn')
+        return failures ? pill(t('projects.hooks.retrying'), 'warn')
             : pill(t('projects.hooks.queued'));
     };
     const skip = async ({ id }) => {
@@ -43,9 +42,8 @@ function deliveryTable(hook, button) {
     return table(t('projects.hooks.pendingFor', hook), [
         t('projects.hooks.event'), t('projects.hooks.created'), t('common.status'),
         { name: t('projects.hooks.attempts'), isNumeric: true }, '',
-    ], drawEach(hook.pending, (each, at) => [
-        eventName(each.event), full(each.at), stateOf(at === 0),
-        number(at === 0 ? hook.failures : 0),
+    ], drawEach(hook.pending, (each) => [
+        eventName(each.event), full(each.at), stateOf(each), number(each.failures ?? 0),
         h('div.ps-inline', button(each.id, t('projects.hooks.skip'), () => skip(each))),
     ]));
 }
