@@ -141,3 +141,24 @@ def test_a_restored_route_delivers_the_backlog_and_keeps_the_last_error(standin)
         control(standin, "webhook-route", address=address)
         assert webhook.next().text == "Hello"
         assert standin.result("getWebhookInfo")["last_error_message"] == "Connection refused"
+
+
+def test_a_name_keeps_its_cached_address_for_half_an_hour_unless_one_is_fixed(standin):
+    def define(*addresses):
+        standin.control("POST", "dns", {"name": "shop.test", "addresses": addresses})
+
+    def register(**more):
+        standin.skip(1)
+        standin.result("deleteWebhook")
+        standin.result("setWebhook", url="http://shop.test:8443/", **more)
+        return standin.result("getWebhookInfo")["ip_address"]
+
+    define("127.0.0.2", "127.0.0.1")
+    assert register() == "127.0.0.2"
+    define("127.0.0.1")
+    assert register(ip_address="127.0.0.3") == "127.0.0.3"
+    assert register() == "127.0.0.2"
+    standin.skip(29 * 60)
+    assert standin.result("getWebhookInfo")["ip_address"] == "127.0.0.2"
+    standin.skip(61)
+    assert standin.result("getWebhookInfo")["ip_address"] == "127.0.0.1"

@@ -225,6 +225,8 @@ def test_what_is_no_answer_is_a_failure(standin, bytes_sent, message):
     assert first["error"] and first["update_id"] == second["update_id"]
     if message:
         assert first["error"] == message
+        # Telegram records no error for a close without a response.
+        assert ("last_error_date" in standin.result("getWebhookInfo")) == bool(bytes_sent)
     assert first["connection"] != second["connection"]
     thread.join(WAIT)
     server.close()

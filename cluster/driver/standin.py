@@ -153,6 +153,11 @@ class StandIn:
         """Refuses messages and edits in these chats, or in all, with 429. 0 seconds ends that."""
         self.post(f"/standin/bots/{bot}/flood-wait", {"seconds": seconds, "chats": chats})
 
+    def set_dns(self, name: str, *addresses: str) -> None:
+        """Replaces a name's A records. As in Telegram, a webhook uses only the first, and keeps it
+        for half an hour."""
+        self.post("/standin/dns", {"name": name, "addresses": addresses})
+
     def cut_webhook_route(self, bot: str, url: str, error: str = "Connection timed out") -> None:
         """Makes the host and port of a URL unreachable for the bot's updates. While some are
         pending, `getWebhookInfo` gets this error every 10 s."""

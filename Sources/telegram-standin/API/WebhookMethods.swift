@@ -87,7 +87,9 @@ struct WebhookMethods {
             bot.refusesNextWebhook = false
             return answer(.bad("bad webhook: Failed to resolve host: Name or service not known"))
         }
-        let host = settings.fixedAddress?.string ?? url.host
+        let now = world.clock.seconds
+        let host =
+            settings.fixedAddress?.string ?? world.names.address(of: url.host, at: now) ?? url.host
         world.resolver.resolve(host: host, port: url.port) {
             [world, bot, token = bot.token] result in
             guard case .success(let addresses) = result, let address = addresses.first else {

@@ -5,6 +5,7 @@ import Wire
 ///
 ///     GET    /standin/stats
 ///     GET    /standin/bots                              POST {token, username, name?}
+///     POST   /standin/dns                               {name, addresses}: see `NameServer`
 ///     POST   /standin/bots/B/revoke                     {token?}
 ///     POST   /standin/bots/B/renumber                   {from}: restarts the update IDs
 ///     POST   /standin/bots/B/refuse-webhook             the next webhook's host is unknown
@@ -68,6 +69,11 @@ struct ControlAPI {
         case (.get, "stats", 1): return stats()
         case (.get, "bots", 1): return .array(world.bots.map { Self.json($0) })
         case (.post, "bots", 1): return try addBot(body)
+        case (.post, "dns", 1):
+            guard let name = body["name"]?.string, let addresses = body["addresses"]?.elements
+            else { throw ControlError(400, "name and addresses are required") }
+            world.names.define(name, addresses: addresses.compactMap(\.string))
+            return body
         case (_, "bots", 3):
             let bot = try bot(path[1])
             return try BotControl(world: world, bot: bot)

@@ -33,6 +33,8 @@ final class WebhookConnection {
     static let answerTimeout = 60.0
     /// An idle connection is closed after this long, in Telegram's seconds.
     static let idleTimeout = 50.0
+    /// A close without a response. Telegram repeats the update, but records no error.
+    static let closedMessage = "Webhook connection closed"
 
     init(
         number: Int, world: World, address: SocketAddress, trust: TLSClientContext?,
@@ -72,9 +74,9 @@ final class WebhookConnection {
         connection.onPeerFinished = { [self] in
             http.peerClosed()
             readAnswer(isLast: true)
-            fail("Webhook connection closed")
+            fail(Self.closedMessage)
         }
-        connection.onClosed = { [self] _ in fail("Webhook connection closed") }
+        connection.onClosed = { [self] _ in fail(Self.closedMessage) }
         if current != nil { write() } else { timer?.reschedule(after: idleTime) }
     }
 
@@ -125,7 +127,7 @@ final class WebhookConnection {
         } catch {
             fail(
                 isLast
-                    ? "Webhook connection closed"
+                    ? Self.closedMessage
                     : "Wrong response from the webhook: \(error.reason)")
         }
     }

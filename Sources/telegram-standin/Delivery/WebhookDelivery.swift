@@ -28,7 +28,9 @@ final class WebhookDelivery {
     }
 
     let settings: Settings
-    let address: SocketAddress
+    private(set) var address: SocketAddress
+    /// When the URL's host is looked up again.
+    private var refreshAt: Double
     private unowned let bot: Bot
     private let world: World
     private let url: WebURL
@@ -68,6 +70,7 @@ final class WebhookDelivery {
         self.url = url
         self.address = address
         self.world = world
+        refreshAt = world.clock.seconds + NameServer.refreshSeconds
         nextToLoad = bot.lowestPending
         if let certificate = settings.certificate {
             trust = try Self.trust(in: certificate)
@@ -98,7 +101,11 @@ final class WebhookDelivery {
         guard !isStopped else { return }
         var wakeAt = Double.infinity
         load()
-        if let error = bot.unreachableWebhooks["\(url.host):\(url.port)"], !queues.isEmpty {
+        refreshAddress(&wakeAt)
+        let routes = bot.unreachableWebhooks
+        if let error = routes["\(url.host):\(url.port)"] ?? routes["\(address.ip):\(url.port)"],
+            !queues.isEmpty
+        {
             failToConnect(error, &wakeAt)
         } else {
             connectDeadline = nil
@@ -185,6 +192,20 @@ final class WebhookDelivery {
 
     // MARK: Connections
 
+    private func refreshAddress(_ wakeAt: inout Double) {
+        guard settings.fixedAddress == nil else { return }
+        let now = world.clock.seconds
+        if refreshAt <= now {
+            refreshAt = now + NameServer.refreshSeconds
+            if let ip = world.names.address(of: url.host, at: now),
+                let found = SocketAddress(ip: ip, port: url.port)
+            {
+                address = found
+            }
+        }
+        wakeAt = min(wakeAt, refreshAt)
+    }
+
     /// Opens what the queues need: one at a time while nothing was taken lately.
     private func open(_ wakeAt: inout Double) {
         let now = world.clock.seconds
@@ -219,8 +240,8 @@ final class WebhookDelivery {
             lastError = (world.clock.unixTime, error)
             self.connectDeadline = nil
         }
-        wakeAt = connectDeadline ?? now + Self.connectTimeout
-        connectDeadline = wakeAt
+        let deadline = connectDeadline ?? now + Self.connectTimeout
+        (connectDeadline, wakeAt) = (deadline, min(wakeAt, deadline))
     }
 
     /// A connection took an answer, failed, or was closed while idle.
@@ -291,7 +312,9 @@ final class WebhookDelivery {
         _ update: Int64, _ attempt: Int, _ message: String, status: Int?, retryAfter: Double
     ) {
         let now = world.clock.seconds
-        lastError = (world.clock.unixTime, Text(message))
+        if message != WebhookConnection.closedMessage {
+            lastError = (world.clock.unixTime, Text(message))
+        }
         guard var entry = loaded[update] else { return }
         var pause = retryAfter
         if retryAfter == 0, entry.failures > 0 {

@@ -11,6 +11,7 @@ final class World {
     /// Whom TLS webhooks and links are verified against.
     let trust: TLSClientContext
     var random: SeededGenerator
+    var names = NameServer()
     private(set) var bots: [Bot] = []
     private var botsByToken: [Text: Bot] = [:]
     private var customers: [Int64: Customer] = [:]
