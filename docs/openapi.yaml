@@ -4461,8 +4461,8 @@ paths:
       summary: Retrieve the Telegram webhook status
       description: >-
         Calls Telegram's `getWebhookInfo`. If the webhook points to a node that has been unreachable or has refused
-        updates for 10 seconds, the leader registers the public URL of another node instead. Requires the
-        `manage` permission.
+        updates for 10 seconds, the leader registers the public URL of another node instead. If Telegram's queue does
+        not drain, the leader moves the webhook or falls back to long polling. Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -4484,7 +4484,8 @@ paths:
       description: >-
         Calls Telegram's `setWebhook` with the project's bot token and webhook secret, and ends polling. If Telegram
         refuses the URL, the previous webhook is restored. A self-signed certificate is uploaded if the cluster has it;
-        if a needed one is missing, the request fails with 502 and changes nothing. Requires the `manage` permission.
+        if a needed one is missing or does not name the host, the request fails with 502 and changes nothing. Requires
+        the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -9689,6 +9690,11 @@ components:
           description: >-
             The HTTP or HTTPS base URL at which Telegram reaches the cluster. The project's `webhookPath` is appended
             unless the URL already ends with it. Defaults to this node's public URL.
+        ipAddress:
+          type: string
+          description: >-
+            A public IPv4 address that Telegram uses instead of resolving the URL's host. If it is omitted, an unchanged
+            URL keeps its fixed address. An empty string removes it. Needs feature level 8.
     Intake:
       type: string
       enum: [webhook, polling]
@@ -9704,8 +9710,18 @@ components:
     WebhookState:
       type: object
       required: [url, nodes, pending, lastError, lastErrorAt, problem, pointed, entrances, intake, foreign,
-        missingUpdates, pollingError, syncPending, syncError]
+        missingUpdates, pollingError, syncPending, syncError, ipAddress, fallback]
       properties:
+        ipAddress: {type: [string, 'null'], description: The address to which Telegram connects.}
+        fallback:
+          type: [object, 'null']
+          description: Set from when long polling replaces a broken webhook until the webhook delivers again.
+          required: [since, error, polling, retryAt]
+          properties:
+            since: {type: string, format: date-time, description: When Telegram's queue stopped draining.}
+            error: {type: [string, 'null'], description: 'The last error, or null if Telegram has reported none.'}
+            polling: {type: boolean, description: False while the webhook is being tried again.}
+            retryAt: {type: [string, 'null'], format: date-time, description: 'The next attempt, or null during one.'}
         intake: {$ref: '#/components/schemas/Intake'}
         foreign: {type: boolean, description: Whether the bot has a webhook that is not known as the cluster's own.}
         missingUpdates:
@@ -9775,9 +9791,10 @@ components:
         report: {type: string, description: The result as plain text for a bug report.}
     WebhookPoint:
       type: object
-      required: [url, node, gone, by, at, confirmed]
+      required: [url, node, gone, by, at, confirmed, ipAddress]
       properties:
         url: {type: string}
+        ipAddress: {type: [string, 'null'], description: 'The fixed address, or null if Telegram uses DNS.'}
         node: {type: [integer, 'null'], description: 'The node whose public URL was registered, if any.'}
         gone: {type: [integer, 'null'], description: 'The unreachable node that caused an automatic failover, or null.'}
         by:
@@ -10506,7 +10523,7 @@ components:
             backlog: {type: boolean, description: Whether the lead arrived while nobody was receiving.}
             text: {type: string, description: A human-readable explanation.}
     BotProblem:
-      description: A reason why a bot cannot receive or send. The console shows it once it has lasted a minute.
+      description: A fault of a bot's connection to Telegram. The console shows it once it has lasted a minute.
       type: object
       required: [stopsReceiving, stopsSending, since]
       properties:
@@ -10514,10 +10531,11 @@ components:
         stopsSending: {type: boolean, description: Replies wait or fail.}
         since: {$ref: '#/components/schemas/Time', description: When the cluster noticed it.}
         until: {$ref: '#/components/schemas/Time', description: When a rate limit ends.}
+        error: {type: string, description: 'The last error of a broken webhook, if Telegram has reported one.'}
         cause:
           type: string
           enum: [tokenRejected, loggedOut, otherPoller, otherWebhook, noWebhook, updatesFailing, outage, rateLimit,
-            frozen]
+            frozen, webhookBroken]
           description: |
             Only for managers.
 
@@ -10527,6 +10545,7 @@ components:
             - `otherWebhook`: Another program has the bot's webhook.
             - `noWebhook`: The webhook was removed.
             - `updatesFailing`: Telegram fails to deliver to the webhook, or refuses `getUpdates`.
+            - `webhookBroken`: Long polling stands in for the webhook. Only managers get this problem.
             - `outage`: Telegram does not respond, or responds with server errors.
             - `rateLimit`: Telegram's rate limit holds the whole bot.
             - `frozen`: Telegram has frozen the bot. This ends when a reply or a connection test's message is
@@ -12652,6 +12671,7 @@ components:
                   tokenRefused, botLoggedOut, otherBot, botFrozen,
                   telegramUnavailable, webhook, noWebhook, foreignWebhook, otherAddress,
                   updatesPending, webhookError, webhookNotChecked, polling, webhookBlocksPolling, pollingFails,
+                  webhookBroken,
                   syncFails, missingUpdates, noLinks, linksWork, linkDisabled, linkExpired, linkToOtherBot,
                   linkToUnreadyProject, linkWithoutPool, staffed, staffedWithPools, noMembers, emptyPool, inScope,
                   nobodyInScope, poolOutOfScope, languageUnspoken, nobodyPreferred, outOfScope, outOfScopeWithQueue,

@@ -11,8 +11,13 @@ extension Certificate {
     /// Whether it names a host. An IP address may also be the common name.
     package func covers(host: String) -> Bool {
         defer { ERR_clear_error() }
+        return hasHostName(host) || X509_check_ip_asc(pointer, host, 0) == 1
+    }
+
+    /// Whether a DNS name matches, or the common name if it has none. IP entries do not count.
+    package func hasHostName(_ host: String) -> Bool {
+        defer { ERR_clear_error() }
         return X509_check_host(pointer, host, 0, 0, nil) == 1
-            || X509_check_ip_asc(pointer, host, 0) == 1
     }
 
     /// Whether a client that trusts only `trusted` accepts the chain, apart from its host name.

@@ -413,4 +413,8 @@ extension Behaviour {
     @inlinable public static var stopWithProgram: Self { Self(.eighth) }
     /// A bot program's default updates include widget queries, which expire after 150 seconds.
     @inlinable public static var widgetUpdates: Self { Self(.eighth) }
+    /// A webhook can have a fixed IP address.
+    @inlinable public static var webhookAddress: Self { Self(.eighth) }
+    /// The leader polls a bot whose webhook has stopped delivering.
+    @inlinable public static var webhookFallback: Self { Self(.eighth) }
 }

@@ -246,6 +246,8 @@ public struct WebhookSettings: Hashable, Sendable {
     public var allowedUpdates: [Text]?
     /// Whether updates that wait are dropped.
     public var dropsPending: Bool
+    /// The address to use instead of resolving the URL's host; empty to resolve it.
+    public var ipAddress: Text = ""
 
     /// Settings of these parts.
     public init(
@@ -271,6 +273,7 @@ public struct WebhookSettings: Hashable, Sendable {
 
     func write(into json: inout JSONWriter) {
         json.field("url", url)
+        if !ipAddress.isEmpty { json.field("ip_address", ipAddress) }
         json.field("max_connections", maxConnections)
         if let allowedUpdates {
             json.key("allowed_updates")

@@ -34,6 +34,8 @@ public struct BotIdentity: Hashable, Sendable {
 public struct WebhookInfo: Hashable, Sendable {
     /// Empty when there is none.
     public var url: Text
+    /// The address to which Telegram connects, whether it was fixed or resolved.
+    public var ipAddress: Text?
     /// Whether a certificate was uploaded with it.
     public var hasCertificate: Bool
     /// Updates that wait.
@@ -58,6 +60,7 @@ public struct WebhookInfo: Hashable, Sendable {
     public init?(_ result: JSONValue) {
         guard let url = result["url"]?.text else { return nil }
         self.url = url
+        ipAddress = result["ip_address"]?.text
         hasCertificate = result["has_custom_certificate"]?.bool ?? false
         pendingUpdates = result["pending_update_count"]?.int ?? 0
         lastErrorDate = result["last_error_date"]?.int

@@ -169,6 +169,7 @@ extension WebhookSettings {
     public func form(certificate: [UInt8], boundary: Text) -> [UInt8] {
         var form = Form(boundary: boundary, capacity: certificate.count + 2048)
         form.field("url", url.utf8)
+        if !ipAddress.isEmpty { form.field("ip_address", ipAddress.utf8) }
         form.field("max_connections", Array("\(maxConnections)".utf8))
         if let allowedUpdates {
             var json = JSONWriter()

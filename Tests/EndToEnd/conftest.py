@@ -117,7 +117,9 @@ def certificates(tmp_path_factory):
     openssl("req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1",
             "-nodes", "-keyout", "ca.key", "-out", "ca.pem", "-days", "30",
             "-subj", "/CN=Test authority")
-    for name, alternative in [("good", "IP:127.0.0.1,DNS:localhost"), ("other", "DNS:example.org")]:
+    # With an uploaded certificate, Telegram looks for an IP address among the DNS names.
+    for name, alternative in [
+            ("good", "IP:127.0.0.1,DNS:localhost,DNS:127.0.0.1"), ("other", "DNS:example.org")]:
         (folder / f"{name}.ext").write_text(f"subjectAltName={alternative}\n")
         openssl("req", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes",
                 "-keyout", f"{name}.key", "-out", f"{name}.csr", "-subj", f"/CN={name}")

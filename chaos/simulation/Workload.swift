@@ -626,9 +626,20 @@ final class Workload {
         let node = UInt64(cluster.chance.number(1...3))
         let url = Text("https://node\(node).example")
         if cluster.chance.happens(permille: 500) { return try submit(.tellURL(node: node, url)) }
-        let point = WebhookPoint(
+        var point = WebhookPoint(
             url: url, node: node, gone: nil, by: agents[0],
             isConfirmed: cluster.chance.happens(permille: 500))
-        try submit(.pointWebhook(project, point))
+        if node == 2, view?.state.level.has(.webhookAddress) == true {
+            point.ipAddress = "192.0.2.2"
+        }
+        guard node == 3, view?.state.level.has(.webhookFallback) == true else {
+            return try submit(.pointWebhook(project, point))
+        }
+        // The leader falls back from the webhook, or tries it again.
+        let fallback = WebhookFallback(
+            point.isConfirmed ? .polling(until: LogTime(milliseconds: 2)) : .registering,
+            since: LogTime(milliseconds: 1), failures: 1, reason: "Connection refused",
+            hasCertificate: false)
+        try submit(.reportIntake(project, .fallback(fallback)))
     }
 }

@@ -66,6 +66,12 @@ struct CodedFinding {
         case .webhookBlocksPolling(let url): Self("webhookBlocksPolling", .init(url: url.string))
         case .pollingFails(let failure): Self("pollingFails", values(failure))
         case .syncFails(let failure): Self("syncFails", values(failure))
+        case .webhookBroken(let fallback):
+            Self(
+                "webhookBroken",
+                .init(
+                    at: fallback.since.text,
+                    reason: fallback.reason.isEmpty ? nil : fallback.reason.string))
         case .missingUpdates(let kinds, _):
             Self("missingUpdates", .init(expected: kinds.map(\.string)))
         }

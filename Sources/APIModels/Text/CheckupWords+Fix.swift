@@ -39,6 +39,9 @@ extension CheckupWords {
             "Check that Telegram can reach the webhook URL over HTTPS with a valid certificate. "
                 + "If the error is 401 Unauthorized, Telegram has the wrong secret: register the "
                 + "webhook again."
+        case .webhookBroken:
+            "Check the webhook's DNS records, firewall, proxy and certificate. Roundhouse returns "
+                + "to the webhook by itself."
         case .webhookBlocksPolling: IntakeFailure.Cause.webhookActive.advice
         case .pollingFails(let failure), .syncFails(let failure): failure.cause.advice
         case .missingUpdates where Checkup.Finding.telegram(finding).verdict != .ok:

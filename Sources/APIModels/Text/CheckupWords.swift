@@ -97,6 +97,11 @@ package struct CheckupWords {
         case .pollingFails(let failure): "Polling fails: \(failure.reason)."
         case .syncFails(let failure):
             "The webhook does not match the project's settings yet: \(failure.reason)."
+        case .webhookBroken(let fallback):
+            "The webhook stopped delivering at \(fallback.since.text), so the leader uses long "
+                + "polling between attempts. "
+                + (fallback.reason.isEmpty
+                    ? "Telegram reports no error." : "The last error was: \(fallback.reason).")
         case .missingUpdates(let kinds, _):
             "The webhook's allowed_updates lacks \(kinds.map(\.string).joined(separator: ", ")), "
                 + "so Telegram discards those updates."

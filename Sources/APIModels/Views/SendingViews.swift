@@ -38,6 +38,8 @@ extension API {
         var until: String?
         /// Only for managers.
         var cause: String?
+        /// Why a broken webhook fails.
+        var error: String?
     }
 }
 
@@ -68,6 +70,13 @@ extension API.BotProblem {
         self.init(
             stopsReceiving: stopsReceiving, stopsSending: stopsSending, since: problem.since.text,
             until: problem.until?.text, cause: showsCause ? cause : nil)
+    }
+
+    /// Only managers are told, because messages still arrive.
+    init(_ fallback: WebhookFallback) {
+        self.init(
+            stopsReceiving: false, stopsSending: false, since: fallback.since.text,
+            cause: "webhookBroken", error: fallback.reason.isEmpty ? nil : fallback.reason.string)
     }
 }
 

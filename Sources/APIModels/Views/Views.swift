@@ -78,8 +78,11 @@ extension RoutingState {
     {
         let isManager = permissions(of: viewer, in: project.id).contains(.manage)
         let chatRequests = isManager ? chatRequestCount(in: project) : 0
-        let problems = botProblems(of: project.id).map {
+        var problems = botProblems(of: project.id).map {
             API.BotProblem($0, of: project, showsCause: isManager)
+        }
+        if isManager, let fallback = project.intake.fallback {
+            problems.append(API.BotProblem(fallback))
         }
         return API.Me.OwnProject(
             id: "\(project.id)", name: project.settings.name.string,

@@ -48,11 +48,15 @@ extension AdminCommand {
                     .init("STAFFED", "manned"), .init("MEMBERS", "members"),
                 ])
         case ("desk", 2): output.show(try client.get("\(path)/\(projectID(words[1]))/desk"))
-        case ("webhook", 2): output.show(try client.get("\(path)/\(projectID(words[1]))/webhook"))
+        case ("webhook", 2) where arguments.options["ip-address"] == nil:
+            output.show(try client.get("\(path)/\(projectID(words[1]))/webhook"))
         case ("webhook", 3):
             let id = try projectID(words[1])
-            let set = try client.send(
-                .post, "\(path)/\(id)/webhook", ["url": .text(Text(words[2]))])
+            var body: JSONValue = ["url": .text(Text(words[2]))]
+            if let address = arguments.options["ip-address"] {
+                body = body.setting("ipAddress", to: .text(address == "none" ? "" : Text(address)))
+            }
+            let set = try client.send(.post, "\(path)/\(id)/webhook", body)
             output.done("Telegram now delivers updates to \(set["url"]?.string ?? "")", set)
         case ("polling", 2):
             let done = try client.send(

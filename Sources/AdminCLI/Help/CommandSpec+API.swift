@@ -98,6 +98,7 @@ extension CommandSpec {
             example: "project desk shop_bot"),
         .init(
             "project webhook PROJECT [URL]", "Show or register the Telegram webhook",
+            [Option("--ip-address ADDRESS", "The address that Telegram uses for URL, or none")],
             example: "project webhook shop_bot https://support.example.com"),
         .init(
             "project polling PROJECT", "Switch to long polling",

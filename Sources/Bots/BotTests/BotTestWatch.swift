@@ -128,6 +128,10 @@ package final class BotTestWatch: Job {
         if owner == .otherProgram || (owner == .unknown && project.isPolled) {
             return found(.init(.otherWebhook))
         }
+        // Polling would let the test pass, although the project's webhook is broken.
+        if let fallback = project.intake.fallback, fallback.isPolling {
+            return found(.init(.webhookFailing, fallback.reason))
+        }
         if project.isPolled {
             return project.intake.pollFailure.map {
                 found(.init(.init($0.cause), $0.reason), isCertain: $0.cause == .otherPoller)

@@ -38,6 +38,18 @@ package struct BotCallFailure: Error {
         return failure
     }
 
+    /// `setWebhook` was not called, because Telegram would accept it and then deliver nothing.
+    static func misnamedCertificate(at origin: String) -> BotCallFailure {
+        let reason =
+            "Telegram would reject the certificate of \(origin), because the host is not among "
+            + "its DNS names"
+        var failure = BotCallFailure(.noURL, Text(reason))
+        failure.hint =
+            "Nothing was changed. Use a host name that the certificate has, a certificate from a "
+            + "public CA, or long polling."
+        return failure
+    }
+
     /// The response if its status is 2xx. Its body is not examined then.
     static func check(
         _ result: Result<HTTPResponse, BotClient.Failure>

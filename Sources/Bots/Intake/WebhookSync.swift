@@ -43,7 +43,7 @@ final class WebhookSync {
     private func act(on url: Text) {
         guard let project else { return }
         let owner = node.frontDoor.owner(of: url, project: id)
-        guard project.lifecycle == .active else {
+        guard project.lifecycle == .active, project.intake.fallback?.retryAt == nil else {
             return owner == .cluster ? disconnect(from: url) : succeeded()
         }
         switch (project.settings.intake, owner) {
@@ -59,7 +59,7 @@ final class WebhookSync {
             failed(BotCallFailure(.noURL, Text("\(shown) is not known as a URL of this cluster")))
         case (.webhook, .nobody):
             if let url = lastURL(of: project) { return register(at: url) }
-            guard project.intake.keepsPolling else { return succeeded() }
+            guard project.isPolled else { return succeeded() }
             failed(BotCallFailure(.noURL, "no webhook URL is known, so polling continues"))
         }
     }
@@ -89,7 +89,8 @@ final class WebhookSync {
         }
     }
 
-    /// Removes an archived project's webhook. Records the URL first, for when it is restored.
+    /// Removes the webhook of a project that is archived or falls back to polling. Records the URL
+    /// first, for when it is registered again.
     private func disconnect(from url: Text) {
         let owner = node.frontDoor.view.owners(of: url, project: id).first
         let point = WebhookPoint(

@@ -9,7 +9,8 @@ import Wire
 /// Loop's thread only.
 ///
 /// Only Telegram knows of updates that never arrive, so the watch calls `getWebhookInfo` for every
-/// bot. The Bot API answers that from memory, so `getMyCommands` follows to test the data centre.
+/// bot, and passes the result to its `IntakeMachine`. The Bot API answers that call from memory, so
+/// `getMyCommands` follows to test the data centre.
 package final class BotWatch: Job {
     /// Times are nanoseconds unless they are a `Duration`.
     enum Limits {
@@ -26,8 +27,6 @@ package final class BotWatch: Job {
         static let frozen: Int64 = 600_000_000_000
         /// A problem is reported once it has lasted this many milliseconds.
         static let reportMilliseconds: Int64 = 2_000
-        /// A webhook is moved once its deliveries have failed for this many milliseconds.
-        static let moveMilliseconds: Int64 = 15_000
     }
 
     /// What the metrics show of a bot.
@@ -56,7 +55,7 @@ package final class BotWatch: Job {
         let sealedToken: [UInt8]
         /// The last response. It is kept while the Bot API is unavailable.
         var status: Status?
-        var judge = WebhookJudge()
+        var intake = IntakeMachine()
         /// The conclusion from that response.
         var finding: BotProblem.Cause?
         var isUnavailable = false
@@ -73,15 +72,16 @@ package final class BotWatch: Job {
         /// The problems that an earlier leader has reported stand until a call refutes them.
         init(_ project: Project, inherited: [BotProblem], now: Int64) {
             sealedToken = project.settings.sealedToken
-            dueAt = inherited.isEmpty ? now + Limits.pause : now
+            let isSound = inherited.isEmpty && project.intake.fallback == nil
+            dueAt = isSound ? now + Limits.pause : now
             for problem in inherited {
                 noticed[problem.cause] = problem.since
                 switch problem.cause {
                 case .outage: isUnavailable = true
                 case .tokenRejected, .loggedOut: finding = problem.cause
                 case .otherWebhook, .noWebhook, .updatesFailing:
-                    (finding, judge.hadWebhook) = (problem.cause, true)
-                    judge.isReplaced = problem.cause != .updatesFailing
+                    finding = problem.cause
+                    intake.inherit(problem)
                 case .otherPoller, .rateLimit, .frozen: break
                 }
             }
@@ -198,24 +198,19 @@ package final class BotWatch: Job {
     }
 
     private func judge(_ info: WebhookInfo, of project: Project, _ bot: Bot) {
-        let errorEnds = LogTime(telegram: info.lastErrorDate ?? 0)
-            .adding(milliseconds: WebhookJudge.Limits.error)
-        let evidence = WebhookJudge.Evidence(
-            owner: node.frontDoor.owner(of: info.url, project: project.id),
-            recordedURL: node.read { $0.webhookPoint(of: project.id)?.url },
-            lastUpdate: node.read { $0.lastUpdateTime(of: project.id) }, now: node.logTime,
-            hasRecentError: node.clusterTime < errorEnds)
-        let isBroken = info.url.isEmpty || evidence.hasRecentError
+        let repair = IntakeRepair(node: node, project: project, info: info)
+        let seen = repair.observation
+        if repair.isCurrent {
+            let verdict = bot.intake.step(seen)
+            bot.finding = verdict.problem
+            if let action = verdict.action { repair.perform(action) }
+        }
+        // An error also reveals a webhook that fails for only some of a busy bot's updates.
+        let isBroken = info.url.isEmpty || seen.error != nil || bot.finding == .updatesFailing
         bot.status = Status(
             pendingUpdates: Int64(Int32(clamping: info.pendingUpdates)),
-            isWebhookFailing: !project.isPolled && info.pendingUpdates > 0 && isBroken)
-        bot.finding = project.isPolled ? nil : bot.judge.judge(info, evidence)
-        // Each URL gets the full time.
-        guard bot.finding == .updatesFailing, let noticed = bot.noticed[.updatesFailing],
-            let since = bot.judge.latest?.since,
-            max(noticed, since).adding(milliseconds: Limits.moveMilliseconds) <= evidence.now
-        else { return }
-        node.frontDoor.deliveriesFail(info, of: project.id)
+            isWebhookFailing: seen.fallback != nil
+                || (!project.isPolled && info.pendingUpdates > 0 && isBroken))
     }
 
     // MARK: Reports

@@ -15,6 +15,8 @@ package struct CertificateEvidence: Sendable {
         case unneeded
         /// The URL serves a certificate that neither the cluster nor a public CA vouches for.
         case untrusted
+        /// The URL's certificate needs an upload, but Telegram would not match it with the host.
+        case misnamed
         /// The URL's certificate could not be read.
         case unknown
         /// `telegram.webhookCertificateFile` cannot be used, for this reason.
@@ -44,14 +46,25 @@ package struct CertificateEvidence: Sendable {
         guard let served else {
             if !configured.isEmpty { return Self.upload(configured) }
             let chain = Certificate.all(inPEM: presumed ?? [])
-            guard chain.first?.covers(host: host) == true else { return .unknown }
-            return root(of: chain, among: chain).map { .presumed(Array($0.pem.utf8)) } ?? .unknown
+            guard chain.first?.covers(host: host) == true,
+                let anchor = root(of: chain, among: chain)
+            else { return .unknown }
+            return namesHost(chain) ? .presumed(Array(anchor.pem.utf8)) : .misnamed
         }
         let chain = Certificate.all(inPEM: served)
-        if Certificate.verifies(chain, against: configured) { return Self.upload(configured) }
+        if Certificate.verifies(chain, against: configured) {
+            return namesHost(chain) ? Self.upload(configured) : .misnamed
+        }
         if Certificate.isPubliclyTrusted(chain) { return .unneeded }
-        return root(of: chain, among: isServedByNode ? chain : []).map { Self.upload([$0]) }
-            ?? .untrusted
+        guard let anchor = root(of: chain, among: isServedByNode ? chain : []) else {
+            return .untrusted
+        }
+        return namesHost(chain) ? Self.upload([anchor]) : .misnamed
+    }
+
+    /// After an upload, Telegram matches even an IP address as a host name.
+    private func namesHost(_ chain: [Certificate]) -> Bool {
+        chain.first?.hasHostName(host) == true
     }
 
     /// The certificates of a PEM file, at least one. Private keys in the file are left out.

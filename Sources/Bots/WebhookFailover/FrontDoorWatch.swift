@@ -18,7 +18,7 @@ import Wire
 /// leads by then and though the node is back: Telegram may have taken the old webhook away.
 ///
 /// A node that refuses updates for as long counts as gone too, if another node accepts them. So
-/// does a node that Telegram cannot reach, but only for the bot whose updates fail.
+/// does a node that a bot's `IntakeMachine` finds Telegram cannot reach, but only for that bot.
 ///
 /// A draining node counts as gone and moves its own webhooks.
 package final class FrontDoorWatch: Job {
@@ -61,10 +61,8 @@ package final class FrontDoorWatch: Job {
     /// The recorded webhooks at a gone or draining node that were already examined.
     private var examinedPoints: [ProjectID: WebhookPoint] = [:]
 
-    /// The nodes that Telegram could not reach, for each bot whose deliveries have failed.
-    private var unreachable: [ProjectID: UnreachableNodes] = [:]
-    /// The webhooks that are to leave such a node.
-    private var leaving: [ProjectID: NodeID] = [:]
+    /// The webhooks that are to leave a node, with all the nodes that Telegram could not reach.
+    private var leaving: [ProjectID: (node: NodeID, failed: Set<NodeID>)] = [:]
 
     /// Stands for a leader's epoch while the node drains, whether or not it leads.
     private static let drainingMandate = UInt64.max
@@ -168,7 +166,7 @@ package final class FrontDoorWatch: Job {
         if node.isDraining { return lookWhileDraining(now) }
         if office != epoch {
             (office, gone, due, troubles) = (epoch, [], bots.filter(isBegun), [:])
-            (unreachable, leaving) = ([:], [:])
+            leaving = [:]
         }
         let goneNow = goneNodes(node.state.nodeURLs.map { NodeID($0.node) })
         if !goneNow.isSubset(of: gone) { (due, troubles) = (bots, [:]) }
@@ -240,35 +238,21 @@ package final class FrontDoorWatch: Job {
 
     // MARK: The leader's work
 
-    /// Telegram's deliveries to a webhook have failed for a while. Moves it if it names one node,
-    /// and another node has not failed lately.
-    func deliveriesFail(_ info: WebhookInfo, of id: ProjectID) {
-        let owners = view.owners(of: info.url, project: id)
-        guard office == node.officeEpoch, owners.count == 1, UnreachableNodes.isAboutRoute(info),
-            !due.contains(id)
-        else { return }
-        let (now, point) = (node.loop.now, node.state.webhookPoint(of: id))
-        let previous = point?.gone.map { NodeID($0) }
-        unreachable[id, default: UnreachableNodes(previous: previous, now: now)]
-            .insert(owners[0], now: now)
-        let verdict = view(for: id, leaving: owners[0]).verdict(id, at: info.url, point: point)
-        guard case .move(_, let target, _) = verdict, !isUnreachable(target, for: id) else {
-            return
-        }
-        leaving[id] = owners[0]
+    /// Moves a webhook away from a node that Telegram cannot reach.
+    func move(_ id: ProjectID, from member: NodeID, failed: Set<NodeID>) {
+        guard office == node.officeEpoch, !due.contains(id) else { return }
+        leaving[id] = (member, failed)
         due.append(id)
     }
 
-    private func isUnreachable(_ member: NodeID, for id: ProjectID) -> Bool {
-        unreachable[id]?.contains(member, now: node.loop.now) ?? false
-    }
-
     /// The nodes that Telegram could not reach come last, for when no other accepts the webhook.
-    private func view(for id: ProjectID, leaving: NodeID?) -> FrontDoorView {
+    private func view(for id: ProjectID) -> FrontDoorView {
         var view = view
-        if let leaving { view.gone.insert(leaving) }
-        let failed = view.living.filter { isUnreachable($0, for: id) }
-        view.living = view.living.filter { !failed.contains($0) } + failed
+        guard let move = leaving[id] else { return view }
+        view.gone.insert(move.node)
+        let living = view.living
+        view.living =
+            living.filter { !move.failed.contains($0) } + living.filter { move.failed.contains($0) }
         return view
     }
 
@@ -299,7 +283,7 @@ package final class FrontDoorWatch: Job {
     /// Does what the verdict says. First the log, then Telegram: only a leader whose word a
     /// majority takes gets to call, and what it was about to do is known to the next one.
     private func judge(_ id: ProjectID, at url: Text) {
-        let verdict = view(for: id, leaving: leaving[id]).verdict(
+        let verdict = view(for: id).verdict(
             id, at: url, point: node.state.webhookPoint(of: id),
             failures: troubles[id]?.failures ?? 0)
         switch verdict {

@@ -32,7 +32,8 @@ final class RefusalWatch {
         }
     }
 
-    private func refuses(_ member: NodeID) -> Bool {
+    /// Whether a member refuses updates now, or is not connected.
+    func refuses(_ member: NodeID) -> Bool {
         if member == node.configuration.node { return isRefusing || node.whyNotReady != nil }
         guard node.peers.isUp(member), let status = node.sharedStatus(of: member) else {
             return true

@@ -63,7 +63,7 @@ final class WebhookCertificates: Job {
     func supply(
         for url: Text, of id: ProjectID, isRequested: Bool, completion: @escaping Completion
     ) {
-        let previous = uploaded[id]
+        let previous = uploaded[id] ?? originBeforeFallback(of: id)
         guard let target = ServiceURL(url.string), target.isSecure else {
             return completion(.success(Supply()))
         }
@@ -110,6 +110,14 @@ final class WebhookCertificates: Job {
         }
     }
 
+    /// The origin of a webhook that had a certificate when a fallback removed it.
+    private func originBeforeFallback(of id: ProjectID) -> String? {
+        guard node.state.project(id)?.intake.fallback?.hasCertificate == true,
+            let point = node.state.webhookPoint(of: id)
+        else { return nil }
+        return ServiceURL(point.url.string)?.webOrigin
+    }
+
     private static func outcome(
         of choice: CertificateEvidence.Choice, at origin: String, hadCertificate: Bool,
         mustExamine: Bool
@@ -122,6 +130,7 @@ final class WebhookCertificates: Job {
             return .success(
                 hadCertificate ? Supply(certificate: certificate) : Supply(warning: warning))
         case .unneeded: return .success(Supply())
+        case .misnamed: return .failure(.misnamedCertificate(at: origin))
         case .badFile(let reason): return .failure(.noCertificate(reason))
         case .untrusted where hadCertificate, .unknown where mustExamine:
             return .failure(

@@ -21,8 +21,10 @@ package struct WebhookRegistrar {
 
     /// Calls setWebhook with a project's secret, and with the certificate that Telegram needs for
     /// the URL. `waits` marks a person's request, for which a short rate limit is waited out.
+    /// Without `ipAddress`, the URL keeps the fixed address that is recorded for it.
     package func register(
-        _ project: Project, at url: Text, waits: Bool = false, completion: @escaping Completion
+        _ project: Project, at url: Text, ipAddress: Text? = nil, waits: Bool = false,
+        completion: @escaping Completion
     ) {
         guard let secret = node.secrets.open(project.settings.sealedSecret, for: .webhookSecret)
         else { return completion(.failure(.noToken)) }
@@ -39,9 +41,11 @@ package struct WebhookRegistrar {
             case .failure(let failure): completion(.failure(failure))
             case .success(let supply):
                 let kinds = node.state.updateKinds(of: project.id)
+                var settings = WebhookSettings(url: url, secret: secret, allowedUpdates: kinds)
+                settings.ipAddress = ipAddress ?? node.state.webhookAddress(of: project.id, at: url)
                 call(
-                    .setWebhook(WebhookSettings(url: url, secret: secret, allowedUpdates: kinds)),
-                    certificate: supply.certificate, for: project, waits: waits ? Self.maxWaits : 0
+                    .setWebhook(settings), certificate: supply.certificate, for: project,
+                    waits: waits ? Self.maxWaits : 0
                 ) { result in
                     completion(result.map { confirmation($0, of: project, supply.warning) })
                 }
@@ -147,5 +151,14 @@ package struct WebhookRegistrar {
             return "Telegram delivers webhooks only to port 443, 80, 88 or 8443."
         }
         return hook.isPrivate ? "Telegram cannot reach \(hook.service.host)." : nil
+    }
+
+    /// The usual spelling of a webhook's fixed IP address; nil if the Bot API at `apiURL` would
+    /// refuse it. Telegram's own server connects only to public IPv4 addresses.
+    package static func ipAddress(_ typed: String, apiURL: String) -> Text? {
+        guard let address = SocketAddress(ip: typed, port: 443),
+            !isTelegram(apiURL) || (address.isPublic && !address.isIPv6)
+        else { return nil }
+        return Text(address.ip)
     }
 }

@@ -70,14 +70,22 @@ package struct FrontDoorView {
         return move(project, from: first, isSecure: url.isSecure, failures: failures)
     }
 
+    /// The living nodes that could take over a webhook at `url`, its own node included.
+    func candidates(replacing url: Text) -> [Entrance] { candidates(isSecure: url.isSecure) }
+
+    /// Never one without TLS for one that had it.
+    private func candidates(isSecure: Bool) -> [Entrance] {
+        living.compactMap { candidate in
+            entrances.first { $0.node == candidate && ($0.url.isSecure || !isSecure) }
+        }
+    }
+
     /// The first living node with a URL, after a failure the next one: Telegram may take it where
-    /// it refused the first. Never one without TLS for one that had it.
+    /// it refused the first.
     private func move(
         _ project: ProjectID, from node: NodeID, isSecure: Bool, failures: Int
     ) -> WebhookVerdict {
-        let able = living.compactMap { candidate in
-            entrances.first { $0.node == candidate && ($0.url.isSecure || !isSecure) }
-        }
+        let able = candidates(isSecure: isSecure)
         guard !able.isEmpty else { return .stranded(at: node) }
         let chosen = able[failures % able.count]
         let url = Text(chosen.url.string + FrontDoorView.path(of: project))

@@ -1,4 +1,5 @@
-// The banner that says that a project's bot has been unable to receive or send for a minute.
+// The banner that says that a project's bot has been unable to receive or send for a minute, or
+// that long polling stands in for its broken webhook.
 
 import { h, icon, reconcile } from './lib/dom.js';
 import { loadTexts, locale, t } from './lib/i18n.js';
@@ -28,7 +29,7 @@ const dueIn = (problem) => Date.parse(problem.since) + SHOWN_AFTER - nodeTime();
 /** @param {API.BotProblem[]} problems */
 function effectOf(problems) {
     const sending = problems.some((each) => each.stopsSending);
-    if (!problems.some((each) => each.stopsReceiving)) return 'sending';
+    if (!problems.some((each) => each.stopsReceiving)) return sending ? 'sending' : 'webhook';
     return sending ? 'both' : 'receiving';
 }
 
@@ -41,7 +42,7 @@ function names(projects) {
 
 /** @param {Warning} warning */
 function banner({ projects, problems }) {
-    const [{ cause, until }] = problems;
+    const [{ cause, until, error }] = problems;
     // The limit may concern only the chats that were tried, and a reply to another one shows that.
     const title = [
         h('strong', t(`cutoff.title.${effectOf(problems)}`, { projects: names(projects) })),
@@ -51,7 +52,9 @@ function banner({ projects, problems }) {
     if (!cause) return h('div.banner', icon('warn'), h('p', title, ' ', t('cutoff.askManager')));
     const tab = ['outage', 'updatesFailing', 'rateLimit'].includes(cause) ? 'checkup' : 'telegram';
     return h('div.banner', icon('warn'),
-        h('p', title, ' ', t(`cutoff.cause.${cause}`, { time: until && moment(until) })),
+        h('p', title, ' ', t(`cutoff.cause.${cause}`, { time: until && moment(until) }),
+            cause === 'webhookBroken'
+                && [' ', error ? t('cutoff.error', { error }) : t('cutoff.noError')]),
         h('p.nodes', h('a', { href: `#/admin/projects/${projects[0].id}/${tab}` },
             t(`cutoff.open.${tab}`)), checkHelp('webhook')));
 }
@@ -75,7 +78,8 @@ export function openCutOffBanner(host) {
             next = Math.min(next, ...all.map(dueIn).filter((wait) => wait > 0));
             const problems = all.filter((each) => dueIn(each) <= 0);
             if (!problems.length) continue;
-            const key = [effectOf(problems), problems[0].cause, problems[0].until].join(' ');
+            const [{ cause, until, error }] = problems;
+            const key = [effectOf(problems), cause, until, error].join(' ');
             const warning = warnings.get(key) ?? { key, stamp: '', projects: [], problems };
             warning.projects.push({ id, name });
             warning.stamp = JSON.stringify(warning.projects);

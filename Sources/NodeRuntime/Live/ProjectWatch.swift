@@ -30,6 +30,7 @@ struct ProjectWatch {
         var dedicatedAgents: Bool
         var chatRequests: Int
         var botProblems: [BotProblem]
+        var fallback: WebhookFallback?
         /// Not in the project's view, but its event makes a customer panel reload them.
         var chatTags: [ConnectedChatID: [UInt32]]
         var visibleFeatures: VisibleFeatures?
@@ -47,6 +48,7 @@ struct ProjectWatch {
             dedicatedAgents = project.settings.dedicatedAgents
             chatRequests = state.chatRequestCount(in: project)
             botProblems = state.botProblems(of: project.id)
+            fallback = project.intake.fallback
             chatTags = state.chatTagNumbers(in: project.id)
             visibleFeatures = state.visibleFeatures(of: project)
             for member in project.members { permissions[member.agent] = member.permissions }

@@ -90,7 +90,8 @@ struct ProjectMetrics {
             help: "Updates that wait at Telegram. Only on the leader.")
         out.gauge(
             "roundhouse_project_webhook_failing", series: total { $0.isWebhookFailing ? 1 : 0 },
-            help: "1 if updates wait because the webhook is missing or fails. Only on the leader.")
+            help:
+                "1 if the webhook is missing, fails or is replaced by polling. Only on the leader.")
         out.gauge(
             "roundhouse_project_token_rejected", series: total { $0.isTokenRejected ? 1 : 0 },
             help: "1 if the bot token is rejected or cannot be decrypted. Only on the leader.")

@@ -18,13 +18,15 @@ extension IntakeState: Coded {
         writer.put(oldSecrets)
         writer.bool(keepsPolling)
         writer.put(syncFailure)
+        writer.put(addition: fallback, default: nil)
         writer.put(pollFailure)
     }
 
     package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             pendingSync: try reader.take(), oldSecrets: try reader.take(),
-            keepsPolling: try reader.take(), syncFailure: try reader.take(),
-            pollFailure: try reader.take())
+            keepsPolling: try reader.take(), syncFailure: try reader.take())
+        fallback = try reader.takeAddition(default: nil)
+        pollFailure = try reader.take()
     }
 }

@@ -69,6 +69,8 @@ public struct IntakeState: Hashable, Sendable {
     public package(set) var syncFailure: IntakeFailure?
     /// Why `getUpdates` fails.
     public package(set) var pollFailure: IntakeFailure?
+    /// Set while the webhook is known to be broken.
+    public package(set) var fallback: WebhookFallback?
 
     package init(
         pendingSync: UInt64? = nil, oldSecrets: [[UInt8]] = [], keepsPolling: Bool = false,
@@ -83,7 +85,9 @@ public struct IntakeState: Hashable, Sendable {
 extension Project {
     /// Whether the leader calls `getUpdates` for the project.
     public var isPolled: Bool {
-        lifecycle == .active && (settings.intake == .polling || intake.keepsPolling)
+        lifecycle == .active
+            && (settings.intake == .polling || intake.keepsPolling
+                || intake.fallback?.isPolling == true)
     }
     /// Whether Telegram should post the project's updates to a webhook.
     public var usesWebhook: Bool { lifecycle == .active && !isPolled }

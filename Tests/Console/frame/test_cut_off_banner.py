@@ -2,7 +2,7 @@
 
 import pytest
 from accessibility import violations
-from driver.waiting import wait_until
+from driver.waiting import free_ports, wait_until
 from playwright.sync_api import expect
 
 CHINESE_PHONE = {"width": 390, "height": 844, "locale": "zh-CN"}
@@ -70,3 +70,19 @@ def test_each_held_reply_says_why(office, fault, reason):
         office.standin.restore_data_centre(bot)
         office.cluster.advance_until("the replies", lambda: len(office.chat(user)) >= 3, 10)
         expect(notes).to_have_count(0)
+
+
+def test_managers_see_that_polling_stands_in_for_a_broken_webhook(office):
+    bot, path = office.bots[office.project], f"/api/v1/projects/{office.project}/webhook"
+    office.cluster.advance(1)
+    office.admin.post(path, {"url": f"http://127.0.0.1:{free_ports(1)[0]}"})
+    office.standin.customer_writes(bot, 4242, "Hello")
+    office.cluster.advance_until("the fallback", lambda: office.admin.get(path)["fallback"], 90)
+    office.cluster.advance(45)
+    manager = office.desk_of_admin(at="#/admin/board")
+    expect(banner(manager)).to_contain_text("the bot's webhook is broken. Messages still arrive")
+    expect(banner(manager)).to_contain_text("Last error: Connection refused")
+    expect(banner(office.desk_of_admin(**CHINESE_PHONE))).to_contain_text("Webhook 出现故障")
+    banner(manager).get_by_role("link", name="Open the Telegram settings").click()
+    expect(manager.get_by_text("Webhook broken since")).to_be_visible()
+    assert violations(manager) == []

@@ -5,6 +5,7 @@ import time
 
 import pytest
 from driver.waiting import free_ports, wait_until
+from held_levels import NEWEST
 from intake import Intake
 from node_control import lose_leader
 from setup_folders import roundhouse
@@ -12,8 +13,8 @@ from setup_folders import roundhouse
 
 @pytest.fixture
 def new_bot(new_cluster):
-    def make(nodes=1, **project):
-        cluster = new_cluster(nodes=nodes, own_telegram=True)
+    def make(nodes=1, level=NEWEST, **project):
+        cluster = new_cluster(nodes=nodes, own_telegram=True, changes={"newestLevel": level})
         bot = Intake(cluster, cluster.standin, **project)
         if not project:
             cluster.advance_until(
@@ -181,14 +182,14 @@ def test_the_webhook_leaves_an_unreachable_node_that_has_a_removed_nodes_url(new
     bot.expect_all()
 
 
-def test_the_webhook_tries_each_node_once_and_later_one_that_has_recovered(new_bot):
-    bot = new_bot(nodes=3)
+def test_without_a_fallback_the_webhook_tries_each_node_once_and_later_again(new_bot):
+    bot = new_bot(nodes=3, level=NEWEST - 1)
     for node in bot.cluster.nodes:
         bot.standin.cut_webhook_route(bot.desk.bot, node.url)
     bot.write()
     visited = [bot.url]
     # The nodes' clocks also count the real time that the test takes.
-    end = time.monotonic() + bot.cluster.skipped + 130
+    end = time.monotonic() + bot.cluster.skipped + 100
     while time.monotonic() + bot.cluster.skipped < end:
         bot.cluster.advance(5)
         if (url := wait_until("a webhook", lambda: bot.info()["url"])) != visited[-1]:
@@ -196,5 +197,5 @@ def test_the_webhook_tries_each_node_once_and_later_one_that_has_recovered(new_b
     assert sorted(visited) == sorted(node.url + bot.desk.path for node in bot.cluster.nodes)
     wait_causes(bot, "updatesFailing")
     bot.standin.restore_webhook_route(bot.desk.bot, bot.url)
-    bot.cluster.advance_until("the webhook returns", lambda: bot.info()["url"] == bot.url, 70)
+    bot.cluster.advance_until("the webhook returns", lambda: bot.info()["url"] == bot.url, 100)
     bot.expect_all()

@@ -213,7 +213,8 @@ def test_other_faults_of_the_connection_are_named(cluster):
     trip = Trip(cluster, intake=None)
     trip.begin()
     assert trip.failure() == ("connection", "noWebhook")
-    trip.admin.post(f"{trip.path}/webhook", {"url": f"http://127.0.0.1:{free_ports(1)[0]}"})
+    # The cluster would fall back from a webhook that it had registered itself.
+    trip.telegram("setWebhook", url=f"http://127.0.0.1:{free_ports(1)[0]}{trip.desk.path}")
     trip.begin()
     trip.open()
     assert trip.failure(within=60) == ("start", "webhookFailing")

@@ -140,16 +140,33 @@ def test_a_private_ca_must_be_configured(new_cluster, certificates, is_configure
     expect_intake(bot)
 
 
-def test_the_clusters_own_ca_is_uploaded(new_cluster, tmp_path):
+def test_the_clusters_own_ca_is_uploaded_but_not_for_an_ip_address(new_cluster, tmp_path):
     folder = tmp_path
-    subprocess.run([binary("roundhouse"), "certificate", "issue", "1", "127.0.0.1", "--cluster",
-                    "local", "--directory", folder], check=True, capture_output=True)
+    subprocess.run([binary("roundhouse"), "certificate", "issue", "1", "127.0.0.1", "localhost",
+                    "--cluster", "local", "--directory", folder], check=True, capture_output=True)
     peer = peer_section(f"127.0.0.1:{free_ports(1)[0]}", folder, 1) | {"insecure": False}
     members = [{"node": 1, "peer": peer["listen"]}]
     bot = start(new_cluster, [(folder / "node1.pem", folder / "node1.key")],
                 [folder / "ca.pem"], peer=peer, members=members)
+    refused = bot.admin.attempt("POST", f"{bot.path}/webhook", {"url": bot.url})
+    assert refused.status == 502 and "DNS names" in refused.json()["detail"]
+    assert bot.info()["url"] == ""
+    bot.standin.set_dns("localhost", "127.0.0.1")
+    bot.url = bot.url.replace("127.0.0.1", "localhost")
     bot.register()
     change(bot, webhookSecret="second")
+
+
+def test_a_fallback_brings_the_certificate_back(new_cluster, tmp_path):
+    bot = start(new_cluster, [self_signed(tmp_path, "node")])
+    bot.register()
+    bot.standin.cut_webhook_route(bot.desk.bot, bot.url)
+    bot.write()
+    hurry_until(bot.desk, "the webhook is removed", lambda: not bot.info()["url"], within=60)
+    bot.expect_all()
+    bot.standin.restore_webhook_route(bot.desk.bot, bot.url)
+    hurry_until(bot.desk, "the webhook is back", lambda: bot.info()["url"], within=90)
+    expect_intake(bot)
 
 
 def test_a_file_without_a_root_certificate_is_refused(new_cluster, certificates):

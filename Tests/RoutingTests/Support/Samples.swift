@@ -101,7 +101,19 @@ enum Samples {
             + files + unreachable + whole + seen + [
                 createAgentWithKey, signInFromNetwork, .resetTime,
             ] + newer + noteChanges + datedOutcomes + integrations + leads + [botProblems]
-            + botTests + personalReplies + [touchedLease]
+            + botTests + personalReplies + [touchedLease] + brokenWebhook
+    }
+
+    private static var brokenWebhook: [Command] {
+        var point = WebhookPoint(url: "u", node: nil, gone: nil, by: AgentID(2), isConfirmed: true)
+        point.ipAddress = "a"
+        let fallback = WebhookFallback(
+            .polling(until: LogTime(milliseconds: 2)), since: LogTime(milliseconds: 1),
+            failures: 3, reason: "r", hasCertificate: true)
+        return [
+            .pointWebhook(ProjectID(8), point), .reportIntake(ProjectID(8), .fallback(fallback)),
+            .reportIntake(ProjectID(8), .fallback(nil)),
+        ]
     }
 
     private static var touchedLease: Command {

@@ -73,6 +73,8 @@ extension Checkup {
         case pollingFails(IntakeFailure)
         /// Changed settings have not reached Telegram.
         case syncFails(IntakeFailure)
+        /// The webhook has stopped delivering, and long polling stands in for it.
+        case webhookBroken(WebhookFallback)
         /// `allowed_updates` lacks these kinds. `url` is the webhook if it is the cluster's own.
         case missingUpdates([Text], url: Text?)
 
@@ -81,7 +83,7 @@ extension Checkup {
             case .bot, .webhook, .webhookError(_, _, isRecent: false): .ok
             case .polling: .ok
             case .webhookBlocksPolling, .frozen: .problem
-            case .syncFails: .warning
+            case .syncFails, .webhookBroken: .warning
             case .pollingFails(let failure): failure.cause == .rateLimited ? .warning : .problem
             // Telegram's default list lacks only reactions.
             case .missingUpdates(let kinds, _):

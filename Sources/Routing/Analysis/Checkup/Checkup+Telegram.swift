@@ -28,6 +28,7 @@ extension RoutingState {
             failures.append(.pollingFails(failure))
         }
         if let failure = project.intake.syncFailure { failures.append(.syncFails(failure)) }
+        if let fallback = project.intake.fallback { failures.append(.webhookBroken(fallback)) }
         switch evidence.webhook {
         case .refused(let reason) where IntakeFailure(.unauthorized, reason).isLoggedOut:
             return [.loggedOut]
@@ -45,7 +46,9 @@ extension RoutingState {
                 let isOwn = address.verdict == .ok || (point?.url == told.url && point?.by != nil)
                 findings.append(.missingUpdates(told.missingUpdates, url: isOwn ? told.url : nil))
             }
-            if told.pending >= Checkup.pendingUpdates {
+            // Telegram reports no error for some stalls.
+            let isStalled = botProblems(of: project.id).contains { $0.cause == .updatesFailing }
+            if told.pending >= Checkup.pendingUpdates || (isStalled && told.pending > 0) {
                 findings.append(.updatesWait(told.pending))
             }
             if let error = told.lastError {

@@ -84,7 +84,10 @@ extension RoutingState {
             }
             facts.add(Text("member \(member.agent)"), value)
         }
-        webhookPoint(of: project.id).map { facts.add("webhook", $0.url) }
+        if let point = webhookPoint(of: project.id) {
+            facts.add("webhook", point.url)
+            if !point.ipAddress.isEmpty { facts.add("webhookAddress", point.ipAddress) }
+        }
         records.books[project.id].map { facts.add($0) }
     }
 }

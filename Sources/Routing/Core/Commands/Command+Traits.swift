@@ -26,7 +26,7 @@ extension Command {
         case .finishSending(_, _, let result): Traits(result.level)
         case .forgetFiles: Traits(.second, isIdempotent: true)
         case .tellURL, .moveSignIn: Traits(.second)
-        case .reportIntake: Traits(.third)
+        case .reportIntake(_, let report): Traits(report.level)
         case .resolveHours(_, let hours, let times):
             Traits(times.edition == nil ? hours.level : .fourth)
 
@@ -74,7 +74,9 @@ extension Command {
                 book.level, by: by, audit: (.changedDesk, .project(id)),
                 on: .setting(Setting(.desk, of: id)))
         case .pointWebhook(let id, let point):
-            Traits(.second, by: point.by, audit: (.changedWebhook, .project(id)))
+            Traits(
+                point.ipAddress.isEmpty ? .second : .eighth, by: point.by,
+                audit: (.changedWebhook, .project(id)))
 
         case .createPool(let by, _, let settings):
             Traits(settings.level, by: by, audit: (.createdPool, .pool(nil)))

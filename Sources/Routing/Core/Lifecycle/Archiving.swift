@@ -72,6 +72,7 @@ extension RoutingState {
                 for feature in Features.all { feature.archive(project.id, in: &self) }
             }
             (project.intake.syncFailure, project.intake.pollFailure) = (nil, nil)
+            project.intake.fallback = nil
             // The leader removes the webhook and records its URL, or registers that URL again.
             let mayHaveWork =
                 new == .archived || frontDoor.points[project.id] != nil

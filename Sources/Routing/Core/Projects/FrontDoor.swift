@@ -13,6 +13,8 @@ public struct WebhookPoint: Hashable, Sendable {
     /// Whether Telegram has confirmed it. The cluster says what it is about to do before it does:
     /// a call that failed half-way may have left the bot without any webhook.
     public var isConfirmed: Bool
+    /// The address that Telegram uses instead of resolving the URL's host; empty if it resolves it.
+    public var ipAddress: Text = ""
     /// When this was put down.
     public internal(set) var at = LogTime(milliseconds: 0)
 
@@ -32,6 +34,8 @@ struct FrontDoor: Equatable, Sendable {
     enum Limits {
         /// The longest URL of a webhook.
         static let url = 1024
+        /// The longest spelling of an IP address.
+        static let ipAddress = 45
         /// Nodes with a public URL, those that left included.
         static let nodes = 256
     }
@@ -54,6 +58,12 @@ extension RoutingState {
         frontDoor.points[project]
     }
 
+    /// The fixed IP address that a new registration of this URL keeps; empty if it has none.
+    public func webhookAddress(of project: ProjectID, at url: Text) -> Text {
+        guard let point = frontDoor.points[project], point.url == url else { return "" }
+        return point.ipAddress
+    }
+
     /// A node's public URL; empty: it has none any more.
     mutating func tellURL(_ node: UInt64, _ url: Text) -> Outcome {
         let known = frontDoor.urls[node]
@@ -69,12 +79,16 @@ extension RoutingState {
 
     /// Puts down where a project's webhook points, or is about to.
     mutating func pointWebhook(_ id: ProjectID, _ point: WebhookPoint) -> Outcome {
-        guard roomSlots[id] != nil else { return .refused(.notFound) }
+        guard let slot = roomSlots[id] else { return .refused(.notFound) }
         guard isManager(point.by, of: id) else { return .refused(.forbidden) }
         guard lifecycle(of: .project(id)) != .deleted else { return .refused(.invalid("deleted")) }
         guard !point.url.isEmpty, point.url.utf8.count <= FrontDoor.Limits.url else {
             return .refused(.invalid("url"))
         }
+        guard point.ipAddress.utf8.count <= FrontDoor.Limits.ipAddress else {
+            return .refused(.invalid("ipAddress"))
+        }
+        if point.by != nil { endFallback(slot) }
         var point = point
         point.at = now.time
         frontDoor.points[id] = point
@@ -86,6 +100,7 @@ extension RoutingState {
 extension WebhookPoint: Coded {
     package func encode(into writer: inout ByteWriter) {
         writer.text(url)
+        writer.put(addition: ipAddress, default: "")
         writer.put(node)
         writer.put(gone)
         writer.put(by)
@@ -94,9 +109,12 @@ extension WebhookPoint: Coded {
     }
 
     package init(from reader: inout ByteReader) throws(WireError) {
+        let url: Text = try reader.take()
+        let ipAddress: Text = try reader.takeAddition(default: "")
         self.init(
-            url: try reader.take(), node: try reader.take(), gone: try reader.take(),
-            by: try reader.take(), isConfirmed: try reader.take())
+            url: url, node: try reader.take(), gone: try reader.take(), by: try reader.take(),
+            isConfirmed: try reader.take())
+        self.ipAddress = ipAddress
         at = try reader.take()
     }
 }

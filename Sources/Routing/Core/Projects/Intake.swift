@@ -10,6 +10,23 @@ public enum IntakeReport: Hashable, Sendable {
     case syncFailed(UInt64, IntakeFailure)
     /// Polling fails, or works again (nil).
     case polled(IntakeFailure?)
+    /// The fallback from a broken webhook begins, enters another phase, or ends (nil).
+    case fallback(WebhookFallback?)
+
+    var level: FeatureLevel {
+        switch self {
+        case .outOfSync, .synced, .syncFailed, .polled: .third
+        case .fallback: .eighth
+        }
+    }
+}
+
+extension Project {
+    /// Whether the webhook is the project's way in, so that it can fall back from it.
+    fileprivate var mayFallBack: Bool {
+        lifecycle == .active && settings.intake == .webhook && !settings.sealedToken.isEmpty
+            && !intake.keepsPolling
+    }
 }
 
 extension RoutingState {
@@ -18,10 +35,21 @@ extension RoutingState {
         roomSlots[id].map { !rooms[$0].seen.intervals.isEmpty } ?? false
     }
 
+    /// How many of the project's update IDs are remembered.
+    public func seenUpdateCount(of id: ProjectID) -> Int64 {
+        guard let slot = roomSlots[id] else { return 0 }
+        var count: Int64 = 0
+        for interval in rooms[slot].seen.intervals {
+            count &+= interval.last &- interval.first &+ 1
+        }
+        return count
+    }
+
     /// Starts a sync if the project's new settings concern Telegram. Without a token the cluster
     /// cannot register anything, so a new secret replaces the old one at once.
     mutating func noteIntakeChange(_ slot: Int, from before: ProjectSettings) {
         let settings = rooms[slot].project.settings
+        if !rooms[slot].project.mayFallBack { rooms[slot].project.intake.fallback = nil }
         guard level.has(.replicatedWebhookSync), !settings.sealedToken.isEmpty,
             settings.needsSync(after: before)
         else { return }
@@ -41,6 +69,19 @@ extension RoutingState {
         rooms[slot].project.intake = intake
     }
 
+    /// A person has registered the webhook, which gives it a fresh start.
+    mutating func endFallback(_ slot: Int) {
+        guard let fallback = rooms[slot].project.intake.fallback else { return }
+        rooms[slot].project.intake.fallback = nil
+        // The leader may have removed the webhook just after that registration.
+        if fallback.isPolling {
+            rooms[slot].project.intake.pendingSync = UInt64(clamping: now.index)
+            rooms[slot].project.intake.syncFailure = nil
+            rooms[slot].project.intake.pollFailure = nil
+        }
+        draft.rooms.note(slot)
+    }
+
     /// Applies `Command.reportIntake`. A report about a superseded change is ignored.
     mutating func reportIntake(_ id: ProjectID, _ report: IntakeReport) -> Outcome {
         guard let slot = roomSlots[id] else { return .refused(.notFound) }
@@ -53,10 +94,23 @@ extension RoutingState {
             )
         case .synced(let index):
             guard index == project.intake.pendingSync else { break }
+            var fallback = project.intake.fallback
+            if fallback?.phase == .registering { fallback?.phase = .trial(since: now.time) }
             project.intake = IntakeState(pollFailure: project.intake.pollFailure)
+            project.intake.fallback = fallback
         case .syncFailed(let index, let failure):
             if index == project.intake.pendingSync { project.intake.syncFailure = failure }
         case .polled(let failure): project.intake.pollFailure = failure
+        case .fallback(let fallback):
+            // Only a stalled webhook begins a fallback. A person may have ended the one meant here.
+            guard project.mayFallBack, project.intake.fallback != nil || fallback?.retryAt != nil
+            else { break }
+            // A sync removes or registers the webhook.
+            if fallback != nil {
+                project.intake.pendingSync = UInt64(clamping: now.index)
+                project.intake.syncFailure = nil
+            }
+            project.intake.fallback = fallback
         }
         if !project.isPolled { project.intake.pollFailure = nil }
         if project.intake != rooms[slot].project.intake {
@@ -81,6 +135,9 @@ extension IntakeReport: Coded {
         case .polled(let failure):
             writer.u8(3)
             writer.put(failure)
+        case .fallback(let fallback):
+            writer.u8(4)
+            writer.put(fallback)
         }
     }
 
@@ -92,6 +149,7 @@ extension IntakeReport: Coded {
         case 1: self = .synced(try reader.take())
         case 2: self = .syncFailed(try reader.take(), try reader.take())
         case 3: self = .polled(try reader.take())
+        case 4: self = .fallback(try reader.take())
         default: throw reader.unknown(tag, at: start)
         }
     }

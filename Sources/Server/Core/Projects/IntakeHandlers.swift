@@ -15,7 +15,10 @@ struct IntakeHandlers: Handlers {
     let intake: IntakeSupervisor
 
     private static let maxWebhookURLBytes = 1024
-    private struct Body: Decodable { var url: String? }
+    private struct Body: Decodable {
+        var url: String?
+        var ipAddress: String?
+    }
     private struct Done: Encodable {
         var url: String
         var description: String
@@ -30,7 +33,8 @@ struct IntakeHandlers: Handlers {
     /// Calls setWebhook with the project's secret, for the URL given or this node's own address.
     private func setWebhook(_ call: APICall) throws(Problem) {
         let project = try call.activeProject()
-        let typed = try call.body(Body.self).url ?? configuration.publicListener.baseURL
+        let body = try call.body(Body.self)
+        let typed = body.url ?? configuration.publicListener.baseURL
         try API.checkLength(typed, "url", most: Self.maxWebhookURLBytes)
         guard let base = ServiceURL.normalized(typed) else {
             throw .invalidField("url", .format, "\(ServiceURL.expectation).")
@@ -43,15 +47,17 @@ struct IntakeHandlers: Handlers {
                 "\(objection) Nothing was changed.", .format, field: "url",
                 hint: "Use a public HTTPS URL, or use polling, which needs no public address.")
         }
+        let address =
+            try fixedAddress(body.ipAddress) ?? state.webhookAddress(of: project.id, at: url)
         guard secrets.botToken(of: project) != nil,
             secrets.open(project.settings.sealedSecret, for: .webhookSecret) != nil
         else { throw Problem.noBotToken }
         withWebhookInfo(of: project, call) { previous in
-            webhooks.register(project, at: url, waits: true) { result in
+            webhooks.register(project, at: url, ipAddress: address, waits: true) { result in
                 switch result {
                 case .failure(let failure): restore(previous, of: project, after: failure, call)
                 case .success(let said):
-                    record(url, of: project, call) {
+                    record(url, address, of: project, call) {
                         // A sync that is backing off can finish now.
                         if project.intake.syncFailure != nil || hasNewSecret(since: project) {
                             intake.requestSync(project.id)
@@ -63,6 +69,16 @@ struct IntakeHandlers: Handlers {
                 }
             }
         }
+    }
+
+    /// The field `ipAddress`: nil keeps the fixed address, and an empty text removes it.
+    private func fixedAddress(_ typed: String?) throws(Problem) -> Text? {
+        guard let typed = typed?.unpadded else { return nil }
+        guard !typed.isEmpty else { return Text("") }
+        guard let address = WebhookRegistrar.ipAddress(typed, apiURL: configuration.telegram.apiURL)
+        else { throw .invalidField("ipAddress", .format, "must be a public IPv4 address.") }
+        guard state.level.has(.webhookAddress) else { throw Problem.needsLevel }
+        return address
     }
 
     /// Whether the secret changed while Telegram was called with the one in `project`.
@@ -83,11 +99,13 @@ struct IntakeHandlers: Handlers {
     }
 
     private func record(
-        _ url: Text, of project: Project, _ call: APICall, then: @escaping () -> Void
+        _ url: Text, _ address: Text, of project: Project, _ call: APICall,
+        then: @escaping () -> Void
     ) {
         let owner = frontDoor.view.owners(of: url, project: project.id).first
-        let point = WebhookPoint(
+        var point = WebhookPoint(
             url: url, node: owner?.rawValue, gone: nil, by: call.caller.agent, isConfirmed: true)
+        point.ipAddress = address
         node.submit(Command.pointWebhook(project.id, point).given(by: call.caller.token)) { _ in
             // Telegram has it; that nobody can read who did it is no reason to say no.
             then()
@@ -129,7 +147,8 @@ struct IntakeHandlers: Handlers {
                 }
                 // Recording the URL would make it the cluster's own.
                 guard owner == .cluster else { return respond("could not be restored") }
-                record(previous.url, of: project, call) {
+                let address = state.webhookAddress(of: project.id, at: previous.url)
+                record(previous.url, address, of: project, call) {
                     intake.requestSync(project.id)
                     respond("is not restored yet; Roundhouse keeps trying")
                 }
@@ -193,6 +212,14 @@ extension API {
             @Null var by: Named?
             var at: String
             var confirmed: Bool
+            @Null var ipAddress: String?
+        }
+        /// A broken webhook that long polling replaces.
+        struct Fallback: Encodable {
+            var since: String
+            @Null var error: String?
+            var polling: Bool
+            @Null var retryAt: String?
         }
         /// A node's public URL.
         struct Entrance: Encodable {
@@ -203,6 +230,8 @@ extension API {
         @Null var url: String?
         /// The nodes whose public URL it is; none: it is foreign and never replaced unasked.
         var nodes: [UInt64] = []
+        /// The address to which Telegram connects.
+        @Null var ipAddress: String?
         @Null var pending: Int64?
         @Null var lastError: String?
         @Null var lastErrorAt: String?
@@ -219,6 +248,7 @@ extension API {
         /// Whether a change of token, secret or intake has yet to reach Telegram.
         var syncPending: Bool
         @Null var syncError: String?
+        @Null var fallback: Fallback?
 
         init(_ project: Project, in state: RoutingState) {
             intake = project.settings.intake.word
@@ -228,7 +258,13 @@ extension API {
             pointed = state.webhookPoint(of: project.id).map {
                 Pointed(
                     url: $0.url.string, node: $0.node, gone: $0.gone,
-                    by: $0.by.map(state.named), at: $0.at.text, confirmed: $0.isConfirmed)
+                    by: $0.by.map(state.named), at: $0.at.text, confirmed: $0.isConfirmed,
+                    ipAddress: $0.ipAddress.isEmpty ? nil : $0.ipAddress.string)
+            }
+            fallback = project.intake.fallback.map {
+                Fallback(
+                    since: $0.since.text, error: $0.reason.isEmpty ? nil : $0.reason.string,
+                    polling: $0.isPolling, retryAt: $0.retryAt?.text)
             }
             entrances = state.nodeURLs.map { Entrance(node: $0.node, url: $0.url.string) }
         }
@@ -236,6 +272,7 @@ extension API {
         mutating func take(_ info: WebhookInfo, owners: [NodeID], needed: [Text]) {
             nodes = owners.map(\.rawValue)
             if !info.url.isEmpty { missingUpdates = info.missingUpdates(of: needed).map(\.string) }
+            ipAddress = info.ipAddress?.string
             pending = info.pendingUpdates
             lastError = info.lastErrorMessage?.string
             lastErrorAt = info.lastErrorDate.map { LogTime(telegram: $0).text }

@@ -78,7 +78,7 @@ export const TAB_CONTENTS = {
     },
     telegram: {
         cards: ['projects.telegram.status', 'projects.telegram.connection', 'botTest.title'],
-        rows: ['token', 'intake', 'webhookURL', 'webhookSecret'],
+        rows: ['token', 'intake', 'webhookURL', 'webhookAddress', 'webhookSecret'],
     },
     chats: {
         cards: ['chats.title.requested', 'chats.title.approved', 'chats.title.declined',

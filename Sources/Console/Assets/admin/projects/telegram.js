@@ -15,10 +15,22 @@ import { reject } from './validation.js';
 /** For requests that wait for Telegram. */
 const SLOW = { timeout: 40_000 };
 
-function destination({ url, intake, problem }) {
+function destination({ url, intake, problem, fallback }) {
     if (url === null) return t('projects.telegram.unknown', { problem });
     if (url) return url;
-    return intake === 'polling' ? t('projects.telegram.polling') : t('projects.telegram.nowhere');
+    return intake === 'polling' || fallback?.polling
+        ? t('projects.telegram.polling') : t('projects.telegram.nowhere');
+}
+
+const fallbackFacts = ({ since, error, retryAt }) => [
+    [t('projects.telegram.brokenSince'), full(since)],
+    [t('projects.telegram.brokenCause'), error ?? t('projects.telegram.noError')],
+    [t('projects.telegram.retry'), retryAt ? full(retryAt) : t('projects.telegram.onTrial')],
+];
+
+function address({ url, ipAddress, pointed }) {
+    const fixed = pointed?.url === url && pointed.ipAddress;
+    return fixed ? t('projects.telegram.fixedAddress', { address: fixed }) : ipAddress;
 }
 
 function registration({ by, gone, at, confirmed }) {
@@ -30,6 +42,8 @@ function registration({ by, gone, at, confirmed }) {
 
 const statusFacts = (data) => facts([
     [t('projects.telegram.destination'), destination(data)],
+    ...data.fallback ? fallbackFacts(data.fallback) : [],
+    [t('projects.telegram.address'), address(data)],
     [t('projects.telegram.node'), data.nodes.join(', ')],
     [t('projects.telegram.pending'), data.pending !== null && number(data.pending)],
     lastErrorFact(data.lastError, data.lastErrorAt),
@@ -95,7 +109,8 @@ export function telegramTab(view) {
         });
         const urlField = line('', (text) => {
             if (!isWebhook()) return text && t('projects.error.urlUnused');
-            return (text || fields.isChanged('intake')) && urlError(text);
+            return (text || fields.isChanged('intake') || fields.value('webhookAddress'))
+                && urlError(text);
         }, { inputmode: 'url', placeholder: project.intake !== 'polling' && kept });
         const secret = line('', (text) => !/^[\w-]{0,256}$/.test(text)
             && t('projects.error.secret'), { placeholder: kept });
@@ -106,12 +121,13 @@ export function telegramTab(view) {
                 fields.row('intake',
                     choice(options('intake', ['polling', 'webhook']), project.intake ?? 'webhook')),
                 fields.row('webhookURL', urlField, isWebhook),
+                fields.row('webhookAddress', line('', () => null), isWebhook),
                 fields.row('webhookSecret', secret, isWebhook)),
             testCard,
         ];
     }
 
-    async function save({ intake, webhookURL, ...settings }) {
+    async function save({ intake, webhookURL, webhookAddress, ...settings }) {
         const { token } = settings;
         try {
             if (token && !await isTokenAccepted(token, view.project.id)) return false;
@@ -127,7 +143,10 @@ export function telegramTab(view) {
                 ? t('projects.error.otherBot') : t('projects.error.token'));
         }
         if (intake === 'polling' && !await startPolling(path)) return false;
-        if (webhookURL) await call('POST', `${path}/webhook`, { url: webhookURL }, SLOW);
+        if (webhookURL) {
+            const ipAddress = webhookAddress === 'none' ? '' : webhookAddress;
+            await call('POST', `${path}/webhook`, { url: webhookURL, ipAddress }, SLOW);
+        }
         if (intake || webhookURL) {
             // The switch has succeeded even if the project cannot be read now.
             view.show(await get(path).then(({ data }) => data,
