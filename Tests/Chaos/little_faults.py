@@ -53,3 +53,17 @@ def limited_chats_silence_the_bot(evidence: Evidence) -> None:
 
 def webhook_stays_out_of_reach(evidence: Evidence) -> None:
     evidence.operations.append(observed("telegram-unreachable", node="node 1", moves=[]))
+
+
+def webhook_stays_broken(evidence: Evidence) -> None:
+    fault = observed("broken-webhook", flows=False)
+    fault.what["text"] = "a proxy drops the webhook's responses"
+    evidence.operations.append(fault)
+
+
+def polling_reorders_messages(evidence: Evidence) -> None:
+    session = next(each for each in evidence.sessions if len(each["messages"]) > 1)
+    evidence.operations.append(Operation(0, "register", {"project": session["project"]}, 0))
+    for export in evidence.exports:
+        same = next(each for each in export if each["id"] == session["id"])
+        same["messages"] = sorted(same["messages"], reverse=True)

@@ -7,9 +7,11 @@ import pytest
 from little_cluster import a_day
 from little_faults import (
     limited_chats_silence_the_bot,
+    polling_reorders_messages,
     ready_node_refuses,
     replies_go_into_a_stall,
     transfer_interrupts_a_call,
+    webhook_stays_broken,
     webhook_stays_out_of_reach,
 )
 from little_menu import FALSIFIED as FALSIFIED_MENUS
@@ -296,6 +298,7 @@ FALSIFIED = {
     "replies_stay_queued": [replies_go_into_a_stall],
     "other_chats_go_on": [limited_chats_silence_the_bot],
     "webhook_moves_once": [webhook_stays_out_of_reach],
+    "intake_heals": [webhook_stays_broken, polling_reorders_messages],
     "timers_wait": [notice_counts_as_an_answer],
     "nobody_waits_too_long": [customer_stays_with_an_absent_agent],
     "nobody_is_left_waiting": [customer_is_forgotten],

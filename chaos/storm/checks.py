@@ -10,7 +10,7 @@ from collections.abc import Iterator
 
 from . import (
     auto_completion, claims, lost_requests, promise, readiness, reassignment, relay, speakers,
-    turn, undelivered, wgl)
+    turn, undelivered, webhook_bot, wgl)
 from .timeline import COMPLETED, Impossible, replay
 
 # Ways in which nobody named the agent.
@@ -411,13 +411,19 @@ def webhook_moves_once(evidence: Evidence) -> Iterator[str]:
     yield from relay.misplaced_webhooks(evidence.of("telegram-unreachable"))
 
 
+def intake_heals(evidence: Evidence) -> Iterator[str]:
+    """However a webhook breaks, messages flow again within two minutes, and stay in order."""
+    yield from webhook_bot.unhealed(evidence.of("broken-webhook"))
+    yield from webhook_bot.out_of_order(evidence.of("register"), evidence.sessions)
+
+
 CHECKS = [
     nodes_agree, processes_stay, answers_expected, updates_once, one_open_session, one_owner,
     exact_turn, nobody_absent, claims_linearizable, cursor_linearizable, replies_once,
     clicks_once, reads_agree, one_speaker, program_updates, messages_reach, requests_listed,
     timers_wait, nobody_waits_too_long, nobody_is_left_waiting, planned_changes_deliver,
     question_or_person, ready_nodes_serve, replies_stay_queued, other_chats_go_on,
-    webhook_moves_once]
+    webhook_moves_once, intake_heals]
 
 
 def judge(evidence):

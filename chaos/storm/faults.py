@@ -23,10 +23,12 @@ from .planned import election_count, planned_change
 SHORT, MIDDLE, LONG = (0.4, 2.0), (1.5, 4.0), (3.0, 6.0)
 # Longer than a node may take to notice a fault and become unready.
 UNTIL_UNREADY = (13.0, 14.0)
-# How long two chats are limited.
+# How long some chats are limited.
 LIMIT_SECONDS = 30.0
-# A leader moves a webhook after 30 s of errors, for which it looks every 10 s.
+# A leader moves a webhook after a stall of 20 s, for which it looks every 10 s.
 UNTIL_MOVED = (55.0, 60.0)
+# Within this time a calm cluster has registered a webhook.
+REGISTRATION_SECONDS = 15.0
 # Seconds of calm between a fault's end and the next one's begin.
 CALM = (1.0, 3.0)
 # How many of the faults come while the one before still lasts.
@@ -211,6 +213,62 @@ def telegram_unreachable(storm: Any, chance: random.Random) -> Begun | None:
         webhook.unreachable = None
         return {"node": node, "moves": webhook.moves[earlier:]}
     return _observed(storm, "telegram-unreachable", f"Telegram cannot reach {node}", end)
+
+
+def _wait_for(condition: Callable[[], bool], seconds: float) -> bool:
+    deadline = time.monotonic() + seconds
+    while not condition() and time.monotonic() < deadline:
+        time.sleep(0.1)
+    return condition()
+
+
+def _balanced_webhook(storm: Any) -> webhook_bot.Webhook | None:
+    """The webhook at the shared name, once a calm cluster has registered it again."""
+    webhook: webhook_bot.Webhook = storm.bot_api.webhooks[webhook_bot.BALANCED_BOT]
+    if storm.calm_leader() is None:
+        return None
+    webhook.needs_registration = True
+    is_set = _wait_for(lambda: not webhook.needs_registration, REGISTRATION_SECONDS)
+    return webhook if is_set else None
+
+
+def _await_messages(storm: Any, webhook: webhook_bot.Webhook, begun: Begun) -> Begun:
+    """Holds up the plan until a message that is written from now on has arrived."""
+    call, earlier = storm.history.invoke("broken-webhook", text=begun.text), webhook.newest
+    call.ok(flows=_wait_for(lambda: webhook.confirmed > earlier, webhook_bot.HEALING_SECONDS))
+    return begun
+
+
+def webhook_machine_dies(storm: Any, chance: random.Random) -> Begun | None:
+    """kill -9 of the node whose address Telegram has cached for the shared name."""
+    webhook = _balanced_webhook(storm)
+    if not webhook:
+        return None
+    node = storm.pick(chance)
+    webhook.cached = storm.node(node).url
+    return _await_messages(storm, webhook, Begun(
+        f"node {node}, whose address Telegram uses, is dead", _kill(storm, node), (node,)))
+
+
+def webhook_no_route(storm: Any, chance: random.Random) -> Begun | None:
+    """Telegram's connections to the shared name time out, although every node runs."""
+    webhook = _balanced_webhook(storm)
+    if not webhook:
+        return None
+    webhook.unreachable = webhook.cached
+    return _await_messages(storm, webhook, Begun(
+        "Telegram cannot reach the shared name", lambda: setattr(webhook, "unreachable", None)))
+
+
+def webhook_silent_proxy(storm: Any, chance: random.Random) -> Begun | None:
+    """A proxy passes updates on and closes without a response, so Telegram records no error."""
+    webhook = _balanced_webhook(storm)
+    if not webhook:
+        return None
+    webhook.drops_responses = True
+    return _await_messages(storm, webhook, Begun(
+        "a proxy drops the webhook's responses",
+        lambda: setattr(webhook, "drops_responses", False)))
 
 
 def _cut(storm, pairs, share=1.0):
@@ -475,6 +533,9 @@ KINDS = {
     "telegram-stall": Kind(telegram_stall, (10.0, 35.0), is_alone=True),
     "telegram-chat-limit": Kind(telegram_chat_limit, (LIMIT_SECONDS, LIMIT_SECONDS), is_alone=True),
     "telegram-unreachable": Kind(telegram_unreachable, UNTIL_MOVED, is_alone=True),
+    "webhook-machine-dies": Kind(webhook_machine_dies, SHORT, is_alone=True),
+    "webhook-no-route": Kind(webhook_no_route, SHORT, is_alone=True),
+    "webhook-silent-proxy": Kind(webhook_silent_proxy, SHORT, is_alone=True),
     "isolate-leader": Kind(isolate_leader, MIDDLE),
     "isolate-minority": Kind(isolate_minority, LONG),
     "shatter": Kind(shatter, SHORT),

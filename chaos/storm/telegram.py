@@ -111,8 +111,13 @@ class BotAPI:
         if not secret:
             return HTTPStatus.NOT_FOUND, {
                 "ok": False, "error_code": 404, "description": "Not Found"}
-        if method == "setwebhook":
-            self.webhooks[bot].point(json.loads(body)["url"])
+        if method in ("setwebhook", "deletewebhook"):
+            self.webhooks[bot].point(json.loads(body).get("url", ""))
+        if method == "getupdates":
+            if (updates := await self.webhooks[bot].poll(json.loads(body))) is None:
+                return HTTPStatus.CONFLICT, {
+                    "ok": False, "error_code": 409, "description": "Conflict: webhook is active"}
+            return HTTPStatus.OK, {"ok": True, "result": updates}
         return HTTPStatus.OK, {"ok": True, "result": {
             "getme": {"id": int(bot), "is_bot": True, "first_name": "B", "username": f"b{bot}_bot"},
             "getmycommands": [], "getwebhookinfo": self.webhooks[bot].info()}.get(method, True)}

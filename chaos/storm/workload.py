@@ -23,8 +23,8 @@ TURN, CLAIM = 0, 1
 
 class Workload:
     """Two projects with six agents and a manager, one with a program, one with a menu, one with a
-    short auto-complete time, one with absent agents, one with untouched settings, one with a
-    registered webhook, and the customers of all eight."""
+    short auto-complete time, one with absent agents, one with untouched settings, two with a
+    registered webhook, and the customers of all nine."""
 
     def __init__(self, history, seed_number, rate, click_rate):
         self.history = history
@@ -84,10 +84,14 @@ class Workload:
         self.bot_api = BotAPI(hub, bot_port, self.history)
         browsers += [self._prepare_menu(clients, limits), *self._prepare_timer(clients)]
         browsers += self._prepare_absences(clients) + self._prepare_defaults(clients)
-        self.deliveries = webhook_bot.Deliveries(
-            self.customers,
-            Bot(seed(admin, [], webhook_bot.SETTINGS).project, len(self.bots) + 3, 0, []),
-            self.bot_api.webhooks[webhook_bot.BOT], self.manager.browser)
+        self.deliveries = [
+            webhook_bot.Deliveries(
+                self.customers,
+                Bot(seed(admin, [], webhook_bot.settings(bot)).project,
+                    len(self.bots) + place, 0, []),
+                self.bot_api.webhooks[bot], self.manager.browser, shared_url)
+            for bot, place, shared_url in [
+                (webhook_bot.BOT, 3, None), (webhook_bot.BALANCED_BOT, 5, webhook_bot.SHARED_URL)]]
         for project in (*self.lists, self.program_project, self.menu_project, self.timer_project,
                         self.absence_project, self.default_project):
             admin.post(f"/api/v1/projects/{project}/hooks", {
@@ -199,7 +203,7 @@ class Workload:
         await asyncio.gather(
             customers, self.program.run(customers), self.partner.run(), self.manager.run(),
             self.hasty.run(), self.absent_team.run(), self.default_team.run(),
-            self.deliveries.run(),
+            *(each.run() for each in self.deliveries),
             menu_bot.turn_day_and_night(self.customers, self.manager.browser, self.menu_project),
             timer_bot.alternate_modes(self.customers, self.manager.browser, self.timer_project),
             *(readiness.probe(self.customers, each.url) for each in self.customers.clients),
