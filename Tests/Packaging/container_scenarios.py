@@ -65,7 +65,8 @@ def image(engine: Engine, folder: Path, _: StandIn) -> None:
     engine.start(node)
     wait_until("the container is healthy", lambda: engine.is_healthy(node), every=0.25)
     wait_for_url(node, IMAGE["EXPOSE"][0].split()[0])
-    for pattern in ("backup-*.db", "*.segment"):
+    # The first backup makes the first segment expire, but `.newest` still names it.
+    for pattern in ("backup-*.db", "archive-*/.newest"):
         wait_until(pattern, lambda pattern=pattern: list(volume[0].rglob(pattern)))
     os.kill(node.pid, signal.SIGTERM)
     assert node.process.wait(30) == 0

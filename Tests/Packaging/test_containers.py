@@ -25,9 +25,11 @@ def test_the_commands_and_environment_work_as_plain_processes(scenario, tmp_path
     # Debian keeps `ip` out of an ordinary user's PATH.
     environment = dict(
         os.environ, PYTHONPATH=os.pathsep.join(sys.path), PATH=os.environ["PATH"] + ":/usr/sbin")
-    subprocess.run(
+    done = subprocess.run(
         [*NAMESPACES, sys.executable, Path(__file__).with_name("container_scenarios.py"), scenario,
-         tmp_path], env=environment, timeout=180, check=True)
+         tmp_path], env=environment, timeout=180, stderr=subprocess.PIPE, text=True, check=False)
+    # A summary of failures shows only the start of the message.
+    assert done.returncode == 0, "\n".join([*done.stderr.splitlines()[-1:], done.stderr])
 
 
 def test_the_kubernetes_file_matches_the_schemas():

@@ -35,16 +35,11 @@ class Office:
         for session in self.sessions[:4]:
             self.admin.post(f"/api/v1/sessions/{session}/reply", {"text": "Welcome"})
         for session in self.sessions[:2]:
-            self.change(session, "complete")
+            self.admin.act({"id": session, "version": self.version(session)}, "complete")
 
     def version(self, session):
         """A session's version now."""
         return self.admin.get(f"/api/v1/sessions/{session}")["version"]
-
-    def change(self, session, verb):
-        """A change of a session that carries its version."""
-        self.admin.post(
-            f"/api/v1/sessions/{session}/{verb}", {"version": self.version(session)})
 
     def ids(self, path):
         """Ids that a path may name; never the administrator's own."""

@@ -300,7 +300,7 @@ def test_serve_alone_needs_nothing(tmp_path):
         data = tmp_path / "roundhouse-data"
         assert {"log.db", "state.db", "spool.db", "cluster.key"} <= {
             path.name for path in data.iterdir()}
-        for pattern in ("backup-*.db", "archive-*/*/*.segment"):
+        for pattern in ("backup-*.db", "archive-*/.newest"):
             wait_until(pattern, lambda pattern=pattern: list(
                 (tmp_path / "roundhouse-data-backups").glob(pattern)))
     finally:
