@@ -61,7 +61,7 @@ SHARED, ALONE = (
 SIMULATED_SEEDS, SIMULATED_SECONDS = 100 if IS_LONG else 30, 30
 QUICK_SEEDS, QUICK_SECONDS = 6, 2
 # This seed's minute has a killed leader, a transfer, an outage of Telegram and slow 429s.
-CHAOS_SEED, CHAOS_MINUTES = 103, 1
+CHAOS_SEED, CHAOS_MINUTES = 470, 1
 # What is fair on a busy machine; safety knows no such bound.
 CHAOS_RESUME_SECONDS = 45
 

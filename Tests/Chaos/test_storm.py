@@ -26,6 +26,7 @@ def test_an_hour_has_more_than_three_hundred_faults_of_more_than_eight_kinds():
 
 def test_faults_end_within_the_time():
     assert all(each.at + each.seconds <= 120 for each in plan(3, ALL, 2))
+    assert len(plan(3, ["webhook-no-route"], 2)) == 3
 
 
 def test_the_longest_gap_counts_its_edges():

@@ -27,6 +27,8 @@ UNTIL_UNREADY = (13.0, 14.0)
 LIMIT_SECONDS = 30.0
 # A leader moves a webhook after a stall of 20 s, for which it looks every 10 s.
 UNTIL_MOVED = (55.0, 60.0)
+# The usual seconds until messages flow again past a broken webhook.
+FALLBACK = 30.0
 # Within this time a calm cluster has registered a webhook.
 REGISTRATION_SECONDS = 15.0
 # Seconds of calm between a fault's end and the next one's begin.
@@ -516,6 +518,8 @@ class Kind:
     needs: str | None = None
     is_alone: bool = False
     """No other fault begins while it lasts, because its effect is measured."""
+    holds_up: float = 0
+    """About how many seconds its beginning holds up the plan. They count as time of the run."""
 
 
 KINDS = {
@@ -533,9 +537,9 @@ KINDS = {
     "telegram-stall": Kind(telegram_stall, (10.0, 35.0), is_alone=True),
     "telegram-chat-limit": Kind(telegram_chat_limit, (LIMIT_SECONDS, LIMIT_SECONDS), is_alone=True),
     "telegram-unreachable": Kind(telegram_unreachable, UNTIL_MOVED, is_alone=True),
-    "webhook-machine-dies": Kind(webhook_machine_dies, SHORT, is_alone=True),
-    "webhook-no-route": Kind(webhook_no_route, SHORT, is_alone=True),
-    "webhook-silent-proxy": Kind(webhook_silent_proxy, SHORT, is_alone=True),
+    "webhook-machine-dies": Kind(webhook_machine_dies, SHORT, is_alone=True, holds_up=FALLBACK),
+    "webhook-no-route": Kind(webhook_no_route, SHORT, is_alone=True, holds_up=FALLBACK),
+    "webhook-silent-proxy": Kind(webhook_silent_proxy, SHORT, is_alone=True, holds_up=FALLBACK),
     "isolate-leader": Kind(isolate_leader, MIDDLE),
     "isolate-minority": Kind(isolate_minority, LONG),
     "shatter": Kind(shatter, SHORT),
@@ -570,12 +574,13 @@ class Planned:
 def plan(seed, kinds, minutes):
     """The faults of a run. Every kind comes once before any comes again."""
     chance = random.Random(f"{seed} plan")
-    planned, deck, at = [], [], chance.uniform(*CALM)
+    planned, deck, at, end = [], [], chance.uniform(*CALM), minutes * 60
     while True:
         deck = deck or chance.sample(kinds, len(kinds))
         kind = deck.pop()
         seconds = chance.uniform(*KINDS[kind].seconds)
-        if at + seconds > minutes * 60:
+        end -= KINDS[kind].holds_up
+        if at + seconds > end:
             return planned
         planned.append(Planned(at, kind, seconds, chance.getrandbits(32)))
         if not KINDS[kind].is_alone and chance.random() < OVERLAPPING:
