@@ -25,8 +25,10 @@ struct IntakeMachine {
         static let unacknowledged: Int64 = 80
         /// Nobody else has the bot while an update has arrived within this time.
         static let quiet: Int64 = 10_000
-        /// An update that arrives this long after a URL was first seen came through that URL.
+        /// A working webhook delivers an update within this time.
         static let transit: Int64 = 5_000
+        /// A queue that holds old updates for this long does not drain, even if others pass it.
+        static let lingering: Int64 = 30_000
     }
 
     /// What Telegram and the cluster know of the bot at one moment.
@@ -99,6 +101,9 @@ struct IntakeMachine {
     }
 
     private var stall: Stall?
+    private var previous: (at: LogTime, received: Int64)?
+    /// Since when the queue has held old updates, and at least how many.
+    private var lingering: (since: LogTime, count: Int64)?
     /// The start of a stall that an earlier leader has reported.
     private var inheritedStall: LogTime?
     /// Whether the cluster is known to have had the bot's webhook.
@@ -121,7 +126,7 @@ struct IntakeMachine {
     mutating func step(_ seen: Observation) -> Verdict {
         defer { inheritedStall = nil }
         guard !seen.isPolled else {
-            stall = nil
+            (stall, previous, lingering) = (nil, nil, nil)
             return seen.fallback.map { Self.whilePolling($0, seen) } ?? Verdict()
         }
         let drains = measureQueue(seen)
@@ -148,12 +153,13 @@ struct IntakeMachine {
     /// An arrival alone proves nothing, because a proxy can pass on a request and drop the
     /// response. But all such updates stay in the queue, so more arrivals than it holds prove it.
     private mutating func measureQueue(_ seen: Observation) -> Bool {
+        let isStuck = holdsStuckUpdates(seen)
         guard seen.pending > 0 else {
             stall = nil
             return true
         }
         var drains = false
-        if let known = stall {
+        if let known = stall, !isStuck {
             let arrived = seen.received &- known.received
             // A queue also shrinks when its updates expire.
             drains =
@@ -175,6 +181,27 @@ struct IntakeMachine {
         }
         stall = current
         return drains
+    }
+
+    /// Whether some updates stay in the queue while others pass, as when a firewall rejects some.
+    ///
+    /// A working webhook's queue holds no more than the arrivals of `Limits.transit`, unless it is
+    /// shrinking or the webhook is saturated.
+    private mutating func holdsStuckUpdates(_ seen: Observation) -> Bool {
+        defer { previous = (seen.now, seen.received) }
+        let arrived = seen.received &- (previous?.received ?? seen.received)
+        let elapsed = seen.now.milliseconds - (previous?.at ?? seen.now).milliseconds
+        guard (0...Limits.unacknowledged).contains(arrived), elapsed > 0,
+            seen.pending > arrived * Limits.transit / elapsed
+        else {
+            lingering = nil
+            return false
+        }
+        guard let known = lingering, known.count <= seen.pending else {
+            lingering = (seen.now, seen.pending)
+            return false
+        }
+        return known.since.adding(milliseconds: Limits.lingering) <= seen.now
     }
 
     /// Whether Telegram's error is a response with one of these statuses.

@@ -95,6 +95,30 @@ import Wire
         #expect(action == nil)
     }
 
+    @Test(arguments: [Int64(0), 1])
+    func `Updates that stay while others pass lead to polling`(growth: Int64) {
+        var bench = Bench()
+        bench.seen.pending = 5
+        let fallback = bench.nextFallback { seen in
+            seen.pending += growth
+            seen.received += 8
+            seen.lastUpdate = seen.now
+        }
+        #expect(fallback != nil && bench.seconds <= 70)
+    }
+
+    @Test(arguments: [(Int64(4), Int64(0)), (5000, -10)])
+    func `A slow webhook or a shrinking backlog is left alone`(pending: Int64, growth: Int64) {
+        var bench = Bench()
+        bench.seen.pending = pending
+        let action = bench.nextAction { seen in
+            seen.pending += growth
+            seen.received += 10
+            seen.lastUpdate = seen.now
+        }
+        #expect(action == nil)
+    }
+
     @Test func `The webhook moves first, but polling begins within a minute`() {
         var bench = Bench()
         bench.giveEachNodeAURL(count: 5)
