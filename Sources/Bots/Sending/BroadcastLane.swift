@@ -9,6 +9,8 @@ import Wire
 final class BroadcastLane {
     /// A 429 for up to this long may be due to the broadcast's own pace, and pauses it.
     private static let longestHoldSeconds: Int64 = 60
+    /// A limit for up to this long is waited out if it may concern the whole bot.
+    private static let longestDoubtSeconds: Int64 = 300
     /// The calls for one message after which even a short 429 counts as lasting.
     private static let mostAttempts: UInt32 = 5
 
@@ -62,10 +64,12 @@ final class BroadcastLane {
     /// by another message, or by an earlier leader.
     func limited(of id: BroadcastID, by pace: SendingPace) -> [OutboxID] {
         let (now, time) = (node.loop.now, node.logTime)
-        let horizon = time.adding(milliseconds: Self.longestHoldSeconds * 1_000)
-        func isLimited(_ chat: RoutingModel.Chat, in state: RoutingState) -> Bool {
+        func isLimited(_ chat: Routing.Chat, in state: RoutingState) -> Bool {
+            let isInDoubt = pace.floodWait(of: chat.project).isInDoubt(now: now)
+            let seconds = isInDoubt ? Self.longestDoubtSeconds : Self.longestHoldSeconds
+            let horizon = time.adding(milliseconds: seconds * 1_000)
             let pause = pace.pause(of: chat, now: now)
-            if let pause, pause > Self.longestHoldSeconds * 1_000_000_000 { return true }
+            if let pause, pause > seconds * 1_000_000_000 { return true }
             return state.outbox(of: chat).contains { message in
                 guard message.state == .queued, let due = message.notBefore else { return false }
                 return due > horizon || (pause != nil && message.attempts >= Self.mostAttempts)

@@ -23,8 +23,8 @@ final class DeliveryScheduler {
         /// A message whose chat has to wait longer is postponed in the replicated outbox,
         /// where its agent and the next leader see it. In nanoseconds.
         static let unexplainedPause: Int64 = 2_000_000_000
-        /// A limited bot tries the newest of this many messages. Many limited chats would otherwise
-        /// hold up each later reply for all their pauses.
+        /// Every other trial of a limited bot is the newest of this many messages. Many limited
+        /// chats would otherwise hold up each later reply for all their pauses.
         static let trialCandidates = 1_000
         /// The longest rate limit that a new leader continues, in milliseconds.
         static let longestLimit: Int64 = 86_400_000
@@ -279,7 +279,8 @@ final class DeliveryScheduler {
     }
 
     private func choose(_ message: OutboxMessage, now: Int64) -> Bool {
-        let answer = pace.choose(message.address, isUpload: message.file != nil, now: now)
+        let answer = pace.choose(
+            message.address, isUpload: message.file != nil, isRetry: message.attempts > 0, now: now)
         guard isOpen(message.project, answer) else { return false }
         if message.file == nil { connections.take(for: message.project) }
         countInGroup(message, now: now)
@@ -315,11 +316,12 @@ final class DeliveryScheduler {
                 continue
             }
             var found: OutboxMessage?
-            var left = isLimited ? Limits.trialCandidates : 1
+            var left =
+                isLimited && pace.floodWait(of: project).triesNewest ? Limits.trialCandidates : 1
             _ = first(of: project, in: lane, at: time) { message in
                 if underWay.contains(message.id) { return false }
                 if let file = message.file, !(turns.mayBegin(file) && mayUpload) { return false }
-                if let wait = self.pause(for: message, pass) {
+                if let wait = self.pause(for: message, pass) ?? retryPause(for: message, pass) {
                     pause = min(pause, wait)
                     return false
                 }
@@ -370,6 +372,10 @@ final class DeliveryScheduler {
         return wait
     }
 
+    private func retryPause(for message: OutboxMessage, _ pass: Pass) -> Int64? {
+        message.attempts > 0 ? pace.retryPause(message.address, now: pass.now) : nil
+    }
+
     /// A broadcast's next message, if the bot has room to spare. Shortens `pause` to the time that
     /// a skipped chat has to wait.
     private func nextOfBroadcast(of project: ProjectID, _ pass: Pass, pause: inout Int64)
@@ -378,7 +384,10 @@ final class DeliveryScheduler {
         let now = pass.now
         let found = first(of: project, in: .broadcast, at: pass.time) { message in
             if underWay.contains(message.id) { return false }
-            guard let wait = pace.pause(of: message.address, now: now) else { return true }
+            guard
+                let wait = pace.pause(of: message.address, now: now)
+                    ?? retryPause(for: message, pass)
+            else { return true }
             pause = min(pause, wait)
             return false
         }

@@ -5,8 +5,8 @@ import Routing
 ///
 /// Only a message to another chat can show that, so after two chats were refused in a row, each
 /// further message is a trial. The first trials follow each other quickly, to get past a number of
-/// limited chats, and later ones slowly, to spare a limited bot. A refused chat waits for the end
-/// of its limit, so it is tried only once. A message that Telegram accepts ends the suspicion.
+/// limited chats, and later ones slowly, to spare a limited bot. A message that was tried before
+/// uses up no trial, and has a slow pace of its own. One that Telegram accepts ends the suspicion.
 struct FloodWait {
     enum Limits {
         /// The trials that need not wait for `pause`. Each unused pause restores one.
@@ -15,8 +15,10 @@ struct FloodWait {
         static let gap: Int64 = 125_000_000
         /// How much lost time they make up for, so that a busy loop does not slow them down.
         static let catchUp: Int64 = 1_000_000_000
-        /// The time between two later trials, and so the longest wait of a new reply.
-        static let pause: Int64 = 3_000_000_000
+        /// The time between two later trials. A new reply waits for at most two.
+        static let pause: Int64 = 2_000_000_000
+        /// The time between two retries.
+        static let retryPause: Int64 = 3_000_000_000
     }
 
     private var lastRefused: Chat?
@@ -28,6 +30,9 @@ struct FloodWait {
     private var evenAt: Int64?
     /// Whether a refusal has followed a trial.
     private var isLimited = false
+    private var nextRetry = Int64.min
+    /// Whether the next trial is the newest message or the oldest, so that neither end starves.
+    private(set) var triesNewest = true
 
     init() {}
 
@@ -40,8 +45,19 @@ struct FloodWait {
     /// When the limit of the whole bot ends; nil if there is no evidence of one.
     func limitEnd(now: Int64) -> Int64? { isLimited && now < end ? end : nil }
 
-    mutating func chose(now: Int64) {
+    /// No message that was tried before may be chosen before this moment.
+    var retriesOpenAt: Int64 { min(nextRetry, end) }
+
+    /// Whether a limit may concern the whole bot, because no message was accepted since.
+    func isInDoubt(now: Int64) -> Bool { now < end }
+
+    mutating func chose(isRetry: Bool, now: Int64) {
         guard let due = nextTrial, now < end else { return }
+        guard !isRetry else {
+            (nextRetry, evenAt) = (now + Limits.retryPause, evenAt ?? now)
+            return
+        }
+        triesNewest.toggle()
         let even = max(evenAt ?? now, now) + Limits.pause
         evenAt = even
         let quick = max(due, now - Limits.catchUp) + Limits.gap

@@ -109,6 +109,15 @@ struct SendingPace {
         freeAt[chat].flatMap { $0 > now ? $0 - now : nil }
     }
 
+    /// The same for a message that was tried before, while its bot may be limited as a whole.
+    func retryPause(_ chat: Chat, now: Int64) -> Int64? {
+        let due = floodWait(of: chat.project).retriesOpenAt
+        return due > now ? due - now : nil
+    }
+
+    /// What is known about the rate limit of a bot.
+    func floodWait(of project: ProjectID) -> FloodWait { bots[project]?.floodWait ?? FloodWait() }
+
     /// How many uploads of a bot were chosen and have not ended.
     func uploads(of project: ProjectID) -> Int { bots[project]?.uploads.count ?? 0 }
 
@@ -125,16 +134,18 @@ struct SendingPace {
 
     /// Asks for a message's place. Each `go` is followed by one `called` or `gaveUp`, or by `ended`
     /// for an upload.
-    mutating func choose(_ chat: Chat, isUpload: Bool = false, now: Int64) -> Answer {
+    mutating func choose(
+        _ chat: Chat, isUpload: Bool = false, isRetry: Bool = false, now: Int64
+    ) -> Answer {
         let answer = admits(chat.project, now: now)
-        if let pause = pause(of: chat, now: now) {
+        if let pause = pause(of: chat, now: now) ?? (isRetry ? retryPause(chat, now: now) : nil) {
             guard case .wait(let botPause) = answer else { return .wait(pause) }
             return .wait(max(pause, botPause))
         }
         guard answer == .go else { return answer }
         let bot = bots[chat.project] ?? Bot()
         bots[chat.project, default: Bot()].evenAt = max(bot.evenAt, now) + bot.interval
-        bots[chat.project]!.floodWait.chose(now: now)
+        bots[chat.project]!.floodWait.chose(isRetry: isRetry, now: now)
         if isUpload { beganUpload(chat) } else { bots[chat.project]!.chosen += 1 }
         return .go
     }

@@ -184,14 +184,15 @@ def test_a_recipient_whose_short_limit_never_ends_is_given_up(desk) -> None:
     mailing.wait_state("done")
 
 
-def test_a_limit_of_the_whole_bot_loses_no_recipient(desk) -> None:
-    mailing = Mailing(desk, 6)
+@pytest.mark.parametrize("count", [2, 6])
+def test_a_limit_of_the_whole_bot_loses_no_recipient(desk, count) -> None:
+    mailing = Mailing(desk, count)
     desk.standin.flood_wait(desk.bot, 90)
     mailing.do("start")
-    hurry_until(desk, "each is refused", lambda: len(mailing.calls()) == 6, 10)
+    hurry_until(desk, "each is refused", lambda: len(mailing.calls()) == count, 10)
     desk.cluster.advance(20)
     assert mailing.report() == {}
-    hurry_until(desk, "the limit ends", lambda: mailing.report() == {"sent": 6}, 90)
+    hurry_until(desk, "the limit ends", lambda: mailing.report() == {"sent": count}, 90)
     mailing.wait_state("done")
 
 

@@ -224,8 +224,8 @@ def test_a_limited_bot_gets_few_calls(new_shop) -> None:
     shop.reply(*shop.users)
     shop.cluster.advance(30)
     calls = len(shop.calls())
-    # Those that were refused together, the quick trials, and one every three seconds.
-    assert calls <= 10 + 30 + (log_time(shop) - started).total_seconds() / 3
+    # Those that were refused together, the quick trials, and one every two seconds.
+    assert calls <= 10 + 30 + (log_time(shop) - started).total_seconds() / 2
 
 
 def test_a_limited_bot_is_held_also_by_the_next_leader(new_shop):

@@ -216,15 +216,38 @@ import Testing
         for user in Int64(3)...32 { Self.refuseTrial(user, &pace, &now) }
         #expect(now < 4 * Self.second)
         #expect(pace.limitEnd(of: Self.chat(1).project, now: now) == Self.hour)
-        for user in Int64(33)...34 { Self.refuseTrial(user, &pace, &now) }
-        for user in Int64(35)...100 {
+        for user in Int64(33)...35 { Self.refuseTrial(user, &pace, &now) }
+        for user in Int64(36)...100 {
             let before = now
             Self.refuseTrial(user, &pace, &now)
-            #expect(now - before == 3 * Self.second)
+            #expect(now - before == 2 * Self.second)
         }
         #expect(pace.limitEnd(of: Self.chat(1).project, now: Self.hour) == nil)
         #expect(pace.choose(Self.chat(1), now: Self.hour) == .go)
         #expect(pace.choose(Self.chat(2), now: Self.hour) == .go)
+    }
+
+    @Test func `Retries go slowly, and leave the quick trials to other chats`() {
+        var (pace, now) = (Self.suspected(), Int64(0))
+        for user in Int64(3)...100 {
+            #expect(pace.choose(Self.chat(user), isRetry: true, now: now) == .go)
+            pace.called(Self.chat(user), now: now)
+            pace.refused(Self.chat(user), pause: Self.hour - now, now: now)
+            #expect(pace.choose(Self.chat(0), isRetry: true, now: now) == .wait(3 * Self.second))
+            now += 3 * Self.second
+        }
+        let start = now
+        for user in Int64(101)...130 { Self.refuseTrial(user, &pace, &now) }
+        #expect(now - start < 4 * Self.second)
+    }
+
+    @Test func `Trials take turns between the newest and the oldest message`() {
+        var (pace, now) = (Self.suspected(), Int64(0))
+        let turns = (Int64(3)...6).map { user in
+            Self.refuseTrial(user, &pace, &now)
+            return pace.floodWait(of: Self.chat(1).project).triesNewest
+        }
+        #expect(turns == [false, true, false, true])
     }
 
     @Test func `A quiet time restores the quick trials`() {
