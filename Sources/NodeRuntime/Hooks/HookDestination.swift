@@ -12,6 +12,8 @@ import Wire
 final class HookDestination: ImmediateDestination {
     /// Requests in flight to one webhook, which are 600 events a second if each takes 100 ms.
     private static let requests = 64
+    /// The statuses with which a working receiver rejects a single event.
+    private static let rejections: Set<UInt32> = [400, 409, 413, 422]
 
     let traits = DestinationTraits(
         label: DeliveryMetrics.hooks, failureMessage: "outgoing webhook delivery failed",
@@ -20,6 +22,8 @@ final class HookDestination: ImmediateDestination {
     private unowned let node: any JobContext
     /// The lanes of the enabled webhooks for which events wait.
     private var lanes: [HookID: HookLanes] = [:]
+    /// The webhooks whose latest attempt was such a rejection.
+    private var rejecting: Set<Int64> = []
 
     init(node: any JobContext) { self.node = node }
 
@@ -90,7 +94,7 @@ final class HookDestination: ImmediateDestination {
     /// A receiver that is down or overloaded gets one request at a time, until one succeeds.
     func concurrency(of endpoint: Int64) -> Int? {
         let failures = node.read { $0.hook(HookID(endpoint))?.failures } ?? 0
-        return failures >= UInt32(Self.requests) ? 1 : nil
+        return failures >= UInt32(Self.requests) && !rejecting.contains(endpoint) ? 1 : nil
     }
 
     func request(for key: DeliveryKey, sequence: Int64) throws(RequestFailure) -> OutgoingRequest {
@@ -128,6 +132,13 @@ final class HookDestination: ImmediateDestination {
     }
 
     func commit(_ attempts: [FinishedAttempt], completion: @escaping (Bool) -> Void) {
+        for attempt in attempts {
+            if Self.rejections.contains(attempt.report.status ?? 0) {
+                rejecting.insert(attempt.key.endpoint)
+            } else {
+                rejecting.remove(attempt.key.endpoint)
+            }
+        }
         let reports = attempts.map { HookReport(hook: HookID($0.key.endpoint), $0.report) }
         node.submit(.hooks(.finishDeliveries(reports))) { answer in
             if case .applied = answer { completion(true) } else { completion(false) }

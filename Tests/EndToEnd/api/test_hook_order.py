@@ -97,3 +97,21 @@ def test_an_erasure_waits_for_all_earlier_events(hook: Hook) -> None:
     hook.refuse("")
     hook.desk.admin.put(hook.path, {})
     hook.wait_texts("Forget me", "Later", "Rejected", "customer.erased")
+
+
+def test_many_rejected_events_do_not_make_the_receiver_count_as_down(hook: Hook) -> None:
+    together = threading.Barrier(2, timeout=8)
+
+    def decide(call: Call) -> int:
+        if text_of(call) == "Rejected":
+            return 400
+        together.wait()
+        return 204
+
+    hook.receiver.decide = decide
+    for _ in range(REQUESTS + 6):
+        hook.desk.write(new_user(), "Rejected")
+    wait_until("all are rejected", lambda: hook.desk.admin.get(hook.path)["failures"] > REQUESTS)
+    for _ in range(2):
+        hook.desk.write(new_user(), "Hello")
+    hook.wait_texts("Hello", "Hello")
