@@ -164,9 +164,16 @@ package final class BotFiles {
         let isWanted = isCached ? { [weak download] in download != nil } : request.isWanted
         downloads.download(file.path, token: request.file.token, begin: isWanted) {
             [weak download] head, bytes in
-            download?.receive(bytes, of: head) ?? false
+            guard !BotFiles.isPage(head, insteadOf: file) else {
+                download?.finish(.failure(BotFiles.gatewayPage))
+                return false
+            }
+            return download?.receive(bytes, of: head) ?? false
         } completion: { [weak download] result in
             switch result {
+            case .success(let response)
+            where response.status == 200 && BotFiles.isPage(response, insteadOf: file):
+                download?.finish(.failure(BotFiles.gatewayPage))
             case .success(let response) where response.status == 200:
                 download?.finish(.success(response.body))
             case .success(let response):
@@ -179,6 +186,16 @@ package final class BotFiles {
         }
         completion(.success(source))
     }
+
+    /// Whether a gateway has responded. A customer's own HTML file has the size that Telegram gave.
+    private static func isPage(_ head: HTTPResponse, insteadOf file: BotFile) -> Bool {
+        guard let size = file.size,
+            head.header("Content-Type")?.utf8.starts(with: "text/html".utf8) == true
+        else { return false }
+        return head.header("Content-Length").flatMap { Int64($0.string) } != size
+    }
+
+    private static let gatewayPage = Failure.refused("a gateway sent a page instead of the file")
 
     private static let notServed = Failure.refused(
         "the download failed with HTTP status 404; if the Bot API server is self-hosted, set "

@@ -137,15 +137,20 @@ class UnsizedFiles(http.server.BaseHTTPRequestHandler):
             self.wfile.write(b"HTTP/1.1 200 OK\r\n\r\n" + self.BLOCK * int(count))
 
 
+def file_path(desk, file_id):
+    """The API's path of a file that a new customer sends."""
+    user = new_user()
+    desk.post_update(json.dumps({"update_id": new_update_id(), "message": {
+        "message_id": 1, "date": int(time.time()), "chat": {"id": user, "type": "private"},
+        "from": {"id": user, "first_name": "Kim"}, "document": {"file_id": file_id}}}).encode())
+    session = desk.session_of(user)
+    [item] = [i for i in desk.browser("Ana").history(session["id"]) if "file" in i]
+    return f"{path(session, item['ordinal'])}/file"
+
+
 def test_files_of_unknown_length_are_streamed_and_bounded(new_cluster):
     def fetch(file_id, **headers):
-        user = new_user()
-        desk.post_update(json.dumps({"update_id": new_update_id(), "message": {
-            "message_id": 1, "date": int(time.time()), "chat": {"id": user, "type": "private"},
-            "from": {"id": user, "first_name": "Kim"}, "document": {"file_id": file_id}}}).encode())
-        session = desk.session_of(user)
-        [item] = [i for i in desk.browser("Ana").history(session["id"]) if "file" in i]
-        return download(desk, f"{path(session, item['ordinal'])}/file", **headers).read()
+        return download(desk, file_path(desk, file_id), **headers).read()
 
     with http.server.ThreadingHTTPServer(("127.0.0.1", 0), UnsizedFiles) as server:
         threading.Thread(target=server.serve_forever, daemon=True).start()
@@ -157,4 +162,36 @@ def test_files_of_unknown_length_are_streamed_and_bounded(new_cluster):
             assert fetch(f"{framing}-900", Range="bytes=-3") == UnsizedFiles.BLOCK[-3:]
             with pytest.raises((http.client.IncompleteRead, ConnectionResetError)):
                 fetch(f"{framing}-{21 << 10}")
+        server.shutdown()
+
+
+class PagesForFiles(http.server.BaseHTTPRequestHandler):
+    """A Bot API at which every download is the same page. A file's id is its stated size."""
+
+    protocol_version = "HTTP/1.1"
+    PAGE = b"<html>Please sign in</html>"
+
+    def do_POST(self):
+        asked = json.loads(self.rfile.read(int(self.headers["Content-Length"])) or "{}")
+        self.respond(b"application/json", json.dumps({"ok": True, "result": {
+            "file_path": "documents/a", "file_size": int(asked.get("file_id", 0))}}).encode())
+
+    def do_GET(self):
+        self.respond(b"text/html", self.PAGE)
+
+    def respond(self, kind, body):
+        self.wfile.write(b"HTTP/1.1 200 OK\r\nContent-Type: %s\r\nContent-Length: %d\r\n\r\n%s" % (
+            kind, len(body), body))
+
+
+def test_a_gateways_page_is_not_served_as_the_file(new_cluster):
+    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), PagesForFiles) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        cluster = new_cluster(1, telegram=f"http://127.0.0.1:{server.server_port}")
+        desk = Desk(cluster, None, ["Ana"], permissions=ALL)
+        page, own = (
+            desk.browser("Ana").attempt("GET", file_path(desk, str(size)))
+            for size in (4, len(PagesForFiles.PAGE)))
+        assert page.status == 502 and "gateway" in page.json()["detail"]
+        assert (own.status, own.body) == (200, PagesForFiles.PAGE)
         server.shutdown()
