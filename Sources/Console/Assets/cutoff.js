@@ -21,6 +21,7 @@ const NAMED = 3;
  * @property {string} stamp
  * @property {{ id: string, name: string }[]} projects
  * @property {API.BotProblem[]} problems
+ * @property {boolean} [errorsDiffer]
  */
 
 /** @param {API.BotProblem} problem */
@@ -41,7 +42,7 @@ function names(projects) {
 }
 
 /** @param {Warning} warning */
-function banner({ projects, problems }) {
+function banner({ projects, problems, errorsDiffer }) {
     const [{ cause, until, error }] = problems;
     // The limit may concern only the chats that were tried, and a reply to another one shows that.
     const title = [
@@ -53,7 +54,8 @@ function banner({ projects, problems }) {
     const tab = ['outage', 'updatesFailing', 'rateLimit'].includes(cause) ? 'checkup' : 'telegram';
     return h('div.banner', icon('warn'),
         h('p', title, ' ', t(`cutoff.cause.${cause}`, { time: until && moment(until) }),
-            cause === 'webhookBroken'
+            // The tab of each project has its own error.
+            cause === 'webhookBroken' && !errorsDiffer
                 && [' ', error ? t('cutoff.error', { error }) : t('cutoff.noError')]),
         h('p.nodes', h('a', { href: `#/admin/projects/${projects[0].id}/${tab}` },
             t(`cutoff.open.${tab}`)), checkHelp('webhook')));
@@ -79,10 +81,12 @@ export function openCutOffBanner(host) {
             const problems = all.filter((each) => dueIn(each) <= 0);
             if (!problems.length) continue;
             const [{ cause, until, error }] = problems;
-            const key = [effectOf(problems), cause, until, error].join(' ');
+            const key = [effectOf(problems), cause, until].join(' ');
             const warning = warnings.get(key) ?? { key, stamp: '', projects: [], problems };
             warning.projects.push({ id, name });
-            warning.stamp = JSON.stringify(warning.projects);
+            const first = warning.problems[0].error;
+            warning.errorsDiffer ||= error !== first;
+            warning.stamp = JSON.stringify([warning.projects, warning.errorsDiffer || first]);
             warnings.set(key, warning);
         }
         reconcile(host, [...warnings.values()], banner);
