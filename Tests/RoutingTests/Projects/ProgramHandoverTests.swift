@@ -46,7 +46,7 @@ import Wire
             _ = shop.handOver()
             #expect(shop.queued.isEmpty)
             let kinds = shop.world.state.programUpdateKinds(of: shop.project)
-            #expect(kinds == AllowedUpdates().kinds.sorted())
+            #expect(kinds.sorted() == AllowedUpdates().kinds.sorted())
         }
     }
 
