@@ -7,7 +7,7 @@ import Wire
 ///
 /// A webhook works while Telegram's queue drains. Errors only explain a stall, because Telegram
 /// records none for some faults and keeps them after others have ended. A stalled webhook first
-/// moves to each other node that has its own URL, and then gives way to long polling. The phases of
+/// moves to each other node that has its own URL, and is then replaced by polling. The phases of
 /// that `WebhookFallback` are replicated. A new leader only has to measure a stall again.
 struct IntakeMachine {
     /// Times are milliseconds.

@@ -4,7 +4,7 @@ import Wire
 
 /// Hashes the arguments and files of a Bot API call, so that its repetition can be recognised.
 ///
-/// A library builds a repetition anew, with another multipart boundary and often with other random
+/// A library encodes each retry again, with another multipart boundary and often with other random
 /// names for the files that an argument refers to as `attach://name`. Neither changes the hash.
 enum CallDigest {
     private static let prefix = Array("attach://".utf8)
